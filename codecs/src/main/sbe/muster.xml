@@ -519,6 +519,7 @@
             <validValue name="SCHEDULE" description="Sets the timer of name to the time in amount. Contents are a type, a space and JSON">15</validValue>
             <validValue name="CANCEL" description="Removes the timer of name">16</validValue>
             <validValue name="SEND" description="Sets a timer of account that is due at once, with contents as for SCHEDULE">17</validValue>
+            <validValue name="CREATE" sinceVersion="7" description="Creates an instance of the game in name for the caller, or with the amount 1 for its party. Contents have spaces between them: the type of the send for a failure, the JSON of the attributes, the parameters in Base64, and the JSON of that send">18</validValue>
         </enum>
         <composite name="argumentsString" description="The arguments of a player's call: at most 4,096 bytes of JSON">
             <type name="length" primitiveType="uint16" maxValue="4096"/>
@@ -4807,6 +4808,29 @@
         <field name="toInstanceId" id="5" type="int64"/>
         <field name="seat" id="6" type="uint8"/>
         <data name="state" id="7" type="joinBytes"/>
+    </sbe:message>
+    <sbe:message name="GameSentGroup" id="804" semanticType="game>game" sinceVersion="7" description="An action in a journal: the game has asked for the transfer of a group">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <data name="request" id="4" type="argumentsString" description="The seats and the target as a text"/>
+    </sbe:message>
+    <sbe:message name="GameAcceptedMember" id="805" semanticType="game>game" sinceVersion="7" description="An action in a journal: the previous joinAttempt has accepted a member of a group. The joins follow if all members are accepted">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+    </sbe:message>
+    <sbe:message name="StandbyJourney" id="806" semanticType="game>game" sinceVersion="7" description="The fields of an OfferSeat that are about a group, for the StandbyPlayer that follows">
+        <field name="toArea" id="1" type="Keyword"/>
+        <field name="toInstanceId" id="2" type="int64"/>
+        <field name="refusal" id="3" type="RefusalCode"/>
+        <field name="groupSize" id="4" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="StandbyRequest" id="807" semanticType="game>game" sinceVersion="7" description="In a seed, a request for a transfer that has no reply. A takeover repeats the request">
+        <field name="requestId" id="1" type="int64" description="The last StandbyRequest of a seed has the last id that was used"/>
+        <field name="endTick" id="4" type="int64" description="The tick in which the game has ended and begun to wait for the replies, or -1"/>
+        <field name="seat" id="2" type="int16" description="Of a single player; -1 for a group"/>
+        <data name="message" id="3" type="varMessage" description="The command; empty in the last StandbyRequest"/>
     </sbe:message>
     <sbe:message name="AreaRecord" id="790" semanticType="master>master" sinceVersion="5" description="An area, with the fields of DefineArea">
         <field name="recordId" id="1" type="int64"/>

@@ -9,6 +9,7 @@ import io.muster.codecs.DropInstanceDecoder;
 import io.muster.codecs.DurableCountedDecoder;
 import io.muster.codecs.EndInstanceDecoder;
 import io.muster.codecs.HandOverDecoder;
+import io.muster.codecs.HandOverGroupDecoder;
 import io.muster.codecs.InstancesKeptDecoder;
 import io.muster.codecs.InstancesResumedDecoder;
 import io.muster.codecs.KeepSeatsDecoder;
@@ -148,8 +149,8 @@ final class EventRouter implements LinkListener
                 sendToInstance(buffer, offset, length);
             }
             case CommandsCountedDecoder.TEMPLATE_ID, KeepSeatsDecoder.TEMPLATE_ID, DurableCountedDecoder.TEMPLATE_ID,
-                DropInstanceDecoder.TEMPLATE_ID, AnnounceStopDecoder.TEMPLATE_ID, HandOverDecoder.TEMPLATE_ID ->
-                sendToInstance(buffer, offset, length);
+                DropInstanceDecoder.TEMPLATE_ID, AnnounceStopDecoder.TEMPLATE_ID, HandOverDecoder.TEMPLATE_ID,
+                HandOverGroupDecoder.TEMPLATE_ID -> sendToInstance(buffer, offset, length);
             case TakeOverDecoder.TEMPLATE_ID ->
             {
                 agent.resume.onTakeOver(new TakeOverDecoder().wrapAndApplyHeader(buffer, offset, header).instanceId());

@@ -4,6 +4,7 @@ import io.muster.codecs.Keyword;
 import io.muster.game.Destination;
 import io.muster.game.GameEvent;
 import io.muster.game.LeaveReason;
+import io.muster.game.TransferTarget;
 import io.muster.game.WriteOutcome;
 import io.muster.game.journal.JournaledGame;
 import io.muster.game.journal.MessageConverter;
@@ -14,9 +15,12 @@ import io.muster.game.runner.GameLog;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.GameWrite;
+import io.muster.game.runner.GroupCalls;
 import io.muster.game.store.InstanceAccounts;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.List;
 
 /** Carries out what one game does: records each action in the journal, and passes it to seats, store or master. */
 final class GameActions implements GameListener
@@ -29,10 +33,13 @@ final class GameActions implements GameListener
     private final SeatClosing closing;
     /** Null if the game does not use the store. */
     private final InstanceAccounts accounts;
+    private final Departures departures;
     private final InstanceHost host;
     private final UnsafeBuffer stateView = new UnsafeBuffer(0, 0);
     private final GameLog log = this::addLogLine;
     private long nowNs;
+    /** The members of a group while the game is told that they leave. */
+    private List<Seat> departing = List.of();
 
     /** Null unless another node runs the same game. */
     OutputHash hash;
@@ -44,6 +51,7 @@ final class GameActions implements GameListener
         final Seats seats,
         final SeatClosing closing,
         final InstanceAccounts accounts,
+        final Departures departures,
         final InstanceHost host)
     {
         this.id = id;
@@ -52,6 +60,7 @@ final class GameActions implements GameListener
         this.seats = seats;
         this.closing = closing;
         this.accounts = accounts;
+        this.departures = departures;
         this.host = host;
         runner = new GameRunner(setup, game, this);
     }
@@ -63,10 +72,17 @@ final class GameActions implements GameListener
         runner.applyEffects();
     }
 
+    /** Closes the seats that the game has released, between two calls of one step. */
+    void vacateReleased(final long newNowNs)
+    {
+        nowNs = newNowNs;
+        runner.vacateSeats();
+    }
+
     /** Tells the game that a player has left. */
     void leave(final Seat seat, final LeaveReason reason)
     {
-        endAccount(seat);
+        endSeat(seat);
         runner.leave(seat.number, reason);
     }
 
@@ -81,6 +97,19 @@ final class GameActions implements GameListener
         }
 
         return state != null;
+    }
+
+    /** Closes the seats of a group that the game has handed over. A member goes even if the game releases it now. */
+    void depart(final List<Seat> members, final long transferId, final List<DirectBuffer> states, final long timeNs)
+    {
+        departing = members;
+        for (int i = 0; i < members.size(); i++)
+        {
+            endSeat(members.get(i));
+            GroupCalls.leave(runner, members.get(i).number);
+            closing.closeTransferred(members.get(i), transferId, states.get(i), timeNs);
+        }
+        departing = List.of();
     }
 
     /** Tells the game if a player is connected, unless the game knows. */
@@ -208,7 +237,32 @@ final class GameActions implements GameListener
             hash.add(seat).add(area).add(destination.instanceId());
         }
 
-        host.master().requestTransfer(id, seats.at(seat), area, destination.instanceId());
+        departures.ask(seats.at(seat), destination);
+    }
+
+    @Override
+    public void onGroupAsked(final int[] members, final boolean isParty, final TransferTarget target)
+    {
+        final String request = MessageConverter.describeGroup(members, isParty, target);
+        game.recordGroup(request);
+        if (hash != null)
+        {
+            hash.add(request.hashCode());
+        }
+
+        departures.ask(members, isParty, target);
+    }
+
+    @Override
+    public void onMemberAccepted()
+    {
+        game.recordMemberAccepted();
+    }
+
+    @Override
+    public boolean awaitsTransfers()
+    {
+        return departures.requests.areAwaited(runner.stage().tick(), runner.setup().type().ticksPerSecond());
     }
 
     @Override
@@ -238,6 +292,7 @@ final class GameActions implements GameListener
     public void onEnded()
     {
         game.recordEnd();
+        departures.requests.onGameEnded(runner.stage().tick());
     }
 
     @Override
@@ -264,8 +319,11 @@ final class GameActions implements GameListener
     public void onSeatVacated(final int seatNumber)
     {
         final Seat seat = seats.at(seatNumber);
-        endAccount(seat);
-        closing.closeReleased(seat, runner.releaseText(seatNumber), nowNs);
+        endSeat(seat);
+        if (!departing.contains(seat))
+        {
+            closing.closeReleased(seat, runner.releaseText(seatNumber), nowNs);
+        }
     }
 
     private void evictIfOverrun(final Seat seat)
@@ -276,8 +334,9 @@ final class GameActions implements GameListener
         }
     }
 
-    private void endAccount(final Seat seat)
+    private void endSeat(final Seat seat)
     {
+        departures.requests.onSeatEnded(seat.number);
         if (accounts != null && !seat.isSpectator)
         {
             accounts.onSeatEnded(seat.number);

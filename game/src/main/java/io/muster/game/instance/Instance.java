@@ -2,6 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.codecs.CrashKind;
 import io.muster.codecs.HandOverDecoder;
+import io.muster.codecs.HandOverGroupDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
@@ -9,7 +10,6 @@ import io.muster.codecs.StepKind;
 import io.muster.codecs.seat.Causes;
 import io.muster.game.Arrival;
 import io.muster.game.BalanceChange;
-import io.muster.game.Destination;
 import io.muster.game.Game;
 import io.muster.game.GameRandom;
 import io.muster.game.GameType;
@@ -27,6 +27,7 @@ import io.muster.game.runner.PreparedGame;
 import io.muster.game.store.InstanceAccounts;
 import io.muster.game.store.SeatOffer;
 import io.muster.game.store.StoreReply;
+import org.agrona.DirectBuffer;
 
 import java.util.concurrent.TimeUnit;
 
@@ -71,6 +72,8 @@ public final class Instance implements InstanceAccounts.JoinListener
     final InstanceAccounts accounts;
     private final SeatClosing closing;
     final GameActions actions;
+    final Departures departures = new Departures(this);
+    private final Arrivals arrivals = new Arrivals(this);
     private final SeatTraffic traffic;
     private final LeakWatch leaks = new LeakWatch();
     final RoomReports reports;
@@ -97,7 +100,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         inputs = new PlayerInputs(id, type, seats, host);
         accounts = type.usesStore() ? new InstanceAccounts(id, prepared.setup(), host.store(), this) : null;
         closing = new SeatClosing(id, seats, inputs, host);
-        actions = new GameActions(id, prepared.setup(), game, seats, closing, accounts, host);
+        actions = new GameActions(id, prepared.setup(), game, seats, closing, accounts, departures, host);
         runner = actions.runner;
         traffic = new SeatTraffic(id, seats, inputs, closing, actions, host);
         reports = new RoomReports(id, runner, host);
@@ -185,6 +188,10 @@ public final class Instance implements InstanceAccounts.JoinListener
         steps.onTime(nowNs);
         final long userId = offer.player().userId();
         final Seat taken = seats.of(userId);
+        if (taken == null && offer.journey().isOfGroup())
+        {
+            arrivals.onOffered(offer);
+        }
         if (taken != null && (taken.isSpectator ? offer.isSpectator() : taken.number == offer.seat()))
         {
             host.master().seatAccepted(id, userId, offer.eventSeq());
@@ -197,10 +204,13 @@ public final class Instance implements InstanceAccounts.JoinListener
         {
             decline(offer, RefusalCode.ACCOUNT_REQUIRED);
         }
-        else if (accounts == null || !offer.player().hasAccount() || offer.isSpectator() ||
-            placeFor(offer) == Seats.NO_PLACE || isLockedFor(offer))
+        else if (placeFor(offer) == Seats.NO_PLACE || isLockedFor(offer))
         {
-            joinAsOffered(offer, nowNs);
+            joinAsOffered(offer.alone(), nowNs);
+        }
+        else if (accounts == null || !offer.player().hasAccount() || offer.isSpectator())
+        {
+            arrivals.onReady(offer, nowNs);
         }
         else if (!accounts.isLoading(offer))
         {
@@ -215,6 +225,16 @@ public final class Instance implements InstanceAccounts.JoinListener
     public void on(final StoreReply reply, final long nowNs)
     {
         steps.onTime(nowNs);
+        if (!arrivals.takes(reply, nowNs))
+        {
+            apply(reply, nowNs);
+        }
+        steps.onStep(StepKind.EFFECTS, 0, 0, "");
+        applyEffects(nowNs);
+    }
+
+    void apply(final StoreReply reply, final long nowNs)
+    {
         if (accounts != null && accounts.isLedgerStep(reply))
         {
             onLedger(reply.fence(), reply.entry(), reply.change());
@@ -230,8 +250,6 @@ public final class Instance implements InstanceAccounts.JoinListener
         {
             onOutcome(reply.fence(), outcome);
         }
-        steps.onStep(StepKind.EFFECTS, 0, 0, "");
-        applyEffects(nowNs);
     }
 
     void onOutcome(final long fence, final WriteOutcome outcome)
@@ -267,12 +285,39 @@ public final class Instance implements InstanceAccounts.JoinListener
         join(offer, nowNs);
     }
 
+    /** Returns false if a single player is declined. The account of a member is released with its whole group. */
     private boolean join(final SeatOffer offer, final long nowNs)
     {
-        final int place = placeFor(offer);
-        if (place == Seats.NO_PLACE)
+        if (offer.journey().isOfGroup())
         {
-            decline(offer, offer.isSpectator() && runner.isRunning() ? RefusalCode.SPECTATORS_FULL : RefusalCode.NONE);
+            arrivals.join(offer, nowNs);
+            return true;
+        }
+        if (!admits(offer))
+        {
+            return false;
+        }
+        final int place = placeFor(offer);
+        if (!runner.joinAttempt(place, offer.player()))
+        {
+            declineForGame(offer);
+            return false;
+        }
+        seat(place, offer, nowNs);
+        if (offer.journey().refusal() != RefusalCode.NONE)
+        {
+            actions.vacateReleased(nowNs);
+            runner.transferRefused(place, offer.journey().destination(), offer.journey().refusal().name());
+        }
+        return true;
+    }
+
+    /** True if the game may be asked. Otherwise the offer is declined. */
+    boolean admits(final SeatOffer offer)
+    {
+        if (placeFor(offer) == Seats.NO_PLACE)
+        {
+            decline(offer, offer.isSpectator() && isOpen() ? RefusalCode.SPECTATORS_FULL : RefusalCode.NONE);
             return false;
         }
         if (isLockedFor(offer))
@@ -280,15 +325,20 @@ public final class Instance implements InstanceAccounts.JoinListener
             decline(offer, host.master().atLevel(RefusalCode.INSTANCE_LOCKED, RefusalCode.NONE));
             return false;
         }
-        if (!runner.joinAttempt(place, offer.player()))
-        {
-            decline(offer, RefusalCode.NONE, runner.isRunning() ? runner.declineText() : "");
-            return false;
-        }
+        return true;
+    }
+
+    void seat(final int place, final SeatOffer offer, final long nowNs)
+    {
         seats.take(place, offer, nowNs);
         host.master().seatAccepted(id, offer.player().userId(), offer.eventSeq());
         runner.join(place, offer.player());
-        return true;
+    }
+
+    /** False once the game has ended, also while it still hands players over. */
+    private boolean isOpen()
+    {
+        return runner.isRunning() && !runner.isEnding();
     }
 
     private boolean isLockedFor(final SeatOffer offer)
@@ -298,8 +348,9 @@ public final class Instance implements InstanceAccounts.JoinListener
 
     private int placeFor(final SeatOffer offer)
     {
-        final boolean isOpen = state == State.RUNNING && seats.of(offer.player().userId()) == null;
-        return isOpen ? seats.freePlaceFor(offer) : Seats.NO_PLACE;
+        final boolean mayJoin =
+            state == State.RUNNING && !runner.isEnding() && seats.of(offer.player().userId()) == null;
+        return mayJoin ? seats.freePlaceFor(offer) : Seats.NO_PLACE;
     }
 
     @Override
@@ -308,10 +359,16 @@ public final class Instance implements InstanceAccounts.JoinListener
         decline(offer, code, "");
     }
 
+    void declineForGame(final SeatOffer offer)
+    {
+        decline(offer, RefusalCode.NONE, runner.isRunning() ? runner.declineText() : "");
+    }
+
     private void decline(final SeatOffer offer, final RefusalCode code, final String text)
     {
+        arrivals.cancel(offer.player().userId());
         final RefusalCode cause =
-            code == RefusalCode.NONE && !runner.isRunning() ? host.master().atLevel(endCode(), code) : code;
+            code == RefusalCode.NONE && !isOpen() ? host.master().atLevel(endCode(), code) : code;
         host.counters().seatsDeclined.increment();
         host.master().seatDeclined(id, offer.player().userId(), offer.eventSeq(), cause, text);
     }
@@ -320,6 +377,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     public void vacate(final long userId, final LeaveReason reason, final long nowNs)
     {
         step(StepKind.VACATE, userId, MessageConverter.reason(reason).value(), "", nowNs);
+        arrivals.cancel(userId);
         final Seat queued = seats.of(userId);
         if (queued != null && queued.isPlaying() && queued.inputsQueued() > 0)
         {
@@ -341,33 +399,27 @@ public final class Instance implements InstanceAccounts.JoinListener
         applyEffects(nowNs);
     }
 
-    /** Handles the reply to a request for a transfer. The game gets the queued inputs before it lets a player go. */
+    /** Handles the reply to a request for the transfer of one player. */
     public void on(final HandOverDecoder event, final long nowNs)
     {
-        steps.onTime(nowNs);
-        steps.onPacket(event.buffer(), event.offset() - MessageHeaderDecoder.ENCODED_LENGTH,
-            MessageHeaderDecoder.ENCODED_LENGTH + event.encodedLength());
-        final Destination destination = MessageConverter.destination(event.toArea(), event.toInstanceId());
-        final Seat seat = seats.of(event.userId());
-        if (seat != null && seat.isPlaying() && seat.inputsQueued() > 0 && event.code() == RefusalCode.NONE)
-        {
-            applyQueuedInputs(nowNs);
-        }
-
-        // The master ends the transfer of a seat that is closing when it learns of that end.
-        if (seat != null && seat.isPlaying() && !seat.isSpectator && seat.end.leaveReason == null)
-        {
-            if (event.code() != RefusalCode.NONE)
-            {
-                runner.transferRefused(seat.number, destination, event.code().name());
-            }
-            else if (!actions.handOver(seat, event.transferId(), destination, nowNs))
-            {
-                host.master().seatHandedOver(id, seat, event.transferId(), null);
-            }
-        }
-
+        step(event.buffer(), event.offset(), event.sbeDecodedLength(), nowNs);
+        departures.on(event, nowNs);
         applyEffects(nowNs);
+    }
+
+    /** Handles the reply to a request for the transfer of a group. */
+    public void on(final HandOverGroupDecoder event, final long nowNs)
+    {
+        step(event.buffer(), event.offset(), event.sbeDecodedLength(), nowNs);
+        departures.on(event, nowNs);
+        applyEffects(nowNs);
+    }
+
+    private void step(final DirectBuffer event, final int bodyOffset, final int bodyLength, final long nowNs)
+    {
+        steps.onTime(nowNs);
+        steps.onPacket(
+            event, bodyOffset - MessageHeaderDecoder.ENCODED_LENGTH, MessageHeaderDecoder.ENCODED_LENGTH + bodyLength);
     }
 
     /**
@@ -442,7 +494,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     }
 
     /** Passes the queued inputs to the game between two ticks, since their player or the game has no further tick. */
-    private void applyQueuedInputs(final long nowNs)
+    void applyQueuedInputs(final long nowNs)
     {
         inputs.applyTo(runner);
         actions.apply(nowNs);
@@ -540,10 +592,11 @@ public final class Instance implements InstanceAccounts.JoinListener
             runner.deliverOutcomes();
             inputs.applyTo(runner);
             runner.runTick();
+            departures.refuseEarly(nowNs);
             reports.sendChanges(newTick);
         }
         applyEffects(nowNs);
-        if (state == State.RUNNING)
+        if (state == State.RUNNING && !runner.isEnding())
         {
             recordSnapshot();
         }
@@ -564,6 +617,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     {
         if (state == State.RUNNING)
         {
+            arrivals.releaseUnseated();
             actions.apply(nowNs);
             completeDepartures(nowNs);
             releaseDocuments();
@@ -652,6 +706,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     {
         if (accounts != null && !runner.isRunning())
         {
+            arrivals.clear();
             accounts.releaseAll(true);
         }
         else if (accounts != null)
@@ -671,6 +726,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     void close(final long nowNs)
     {
         state = State.GONE;
+        arrivals.clear();
         if (accounts != null)
         {
             accounts.releaseAll(false);

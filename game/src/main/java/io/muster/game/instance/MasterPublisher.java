@@ -15,6 +15,7 @@ import io.muster.codecs.ReadOwnerEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportResultEncoder;
 import io.muster.codecs.ReportScoreEncoder;
+import io.muster.codecs.RequestGroupTransferEncoder;
 import io.muster.codecs.RequestTransferEncoder;
 import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.SeatDeclinedEncoder;
@@ -23,7 +24,11 @@ import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatReleasedEncoder;
 import io.muster.codecs.seat.Causes;
 import io.muster.game.AttributeSchema;
+import io.muster.game.Destination;
+import io.muster.game.GameParameters;
 import io.muster.game.InstanceDescription;
+import io.muster.game.NewInstance;
+import io.muster.game.TransferTarget;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.runner.GameRoom;
 import io.muster.game.runner.GameRunner;
@@ -34,6 +39,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -74,12 +81,21 @@ public final class MasterPublisher
     private final ExpandableRingBuffer waiting = new ExpandableRingBuffer(0, WAITING_BYTES_MAX, false);
     private final ExpandableRingBuffer.MessageConsumer toRing = this::sendWaiting;
     private final RingBuffer ring;
+    /** Null unless this publisher has the level of another. */
+    private final IntSupplier sharedLevel;
     private int incarnation = 1;
     private int level;
 
     public MasterPublisher(final RingBuffer ring)
     {
+        this(ring, null);
+    }
+
+    /** Creates a publisher that receives no events, and so asks for the feature level. */
+    public MasterPublisher(final RingBuffer ring, final IntSupplier sharedLevel)
+    {
         this.ring = ring;
+        this.sharedLevel = sharedLevel;
     }
 
     /** Sets the incarnation of the worker for the following commands. The game agent numbers incarnations from 1. */
@@ -94,46 +110,52 @@ public final class MasterPublisher
         level = newLevel;
     }
 
+    /** Returns the feature level of the master; 0 before its first event. */
+    public int level()
+    {
+        return sharedLevel == null ? level : sharedLevel.getAsInt();
+    }
+
     /** True if the master replies to an instance that asks for a standby. */
     public boolean knowsStandbys()
     {
-        return level >= InstanceStartedEncoder.wantsStandbySinceVersion();
+        return level() >= InstanceStartedEncoder.wantsStandbySinceVersion();
     }
 
     /** True if world nodes and standbys know the messages about changes of balances. */
     boolean knowsBalances()
     {
-        return level >= ReadOwnerEncoder.isWatchingSinceVersion();
+        return level() >= ReadOwnerEncoder.isWatchingSinceVersion();
     }
 
     /** True if every node that may continue an instance knows the keys of random numbers. */
     public boolean knowsRandomKeys()
     {
-        return level >= Capability.SECRET_RANDOM.level();
+        return level() >= Capability.SECRET_RANDOM.level();
     }
 
     /** True if every world node and every standby knows read-only collections. */
     public boolean knowsReadOnlyCollections()
     {
-        return level >= Capability.READ_ONLY_COLLECTIONS.level();
+        return level() >= Capability.READ_ONLY_COLLECTIONS.level();
     }
 
     /** True if the master keeps the instances of a node that has saved them. */
     public boolean knowsSavedGames()
     {
-        return level >= Capability.SAVED_GAMES.level();
+        return level() >= Capability.SAVED_GAMES.level();
     }
 
     /** True if every standby lets a transfer wait for a player that is away and lacks events. */
     boolean awaitsTravellers()
     {
-        return level >= Capability.AWAITED_TRANSFERS.level();
+        return level() >= Capability.AWAITED_TRANSFERS.level();
     }
 
     /** True if the master knows rooms, InstanceOver, results by player, and the causes for which seats end. */
     boolean knowsRooms()
     {
-        return level >= Causes.SINCE_VERSION;
+        return level() >= Causes.SINCE_VERSION;
     }
 
     /** Returns the code for a cause, or the earlier code while the cluster does not know the cause. */
@@ -178,10 +200,10 @@ public final class MasterPublisher
         send(incarnation, length);
     }
 
-    public void instanceStarted(final long instanceId, final boolean wantsStandby)
+    public void instanceStarted(final long instanceId, final boolean wantsStandby, final int edition)
     {
         instanceStarted.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
-            .wantsStandby(wantsStandby ? BooleanType.TRUE : BooleanType.FALSE).edition((short)0);
+            .wantsStandby(wantsStandby ? BooleanType.TRUE : BooleanType.FALSE).edition((short)edition);
         send(instanceStarted.encodedLength());
     }
 
@@ -219,15 +241,41 @@ public final class MasterPublisher
         send(seatReleased.encodedLength());
     }
 
-    /** Does nothing below the feature level of areas. */
-    void requestTransfer(final long instanceId, final Seat seat, final long toArea, final long toInstanceId)
+    /** Returns a copy of the command. Does nothing below the feature level of areas, and returns null. */
+    DirectBuffer requestTransfer(final long instanceId, final Seat seat, final Destination to)
     {
-        if (knowsRooms())
-        {
-            send(requestTransfer.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
-                .userId(seat.userId).eventSeq(seat.offeredEventSeq).toArea(toArea).toInstanceId(toInstanceId)
-                .encodedLength());
-        }
+        return !knowsRooms() ? null : sendAndCopy(requestTransfer.wrapAndApplyHeader(message, MESSAGE_OFFSET, header)
+            .instanceId(instanceId).userId(seat.userId).eventSeq(seat.offeredEventSeq)
+            .toArea(MessageConverter.keywordOf(to.area())).toInstanceId(to.instanceId()).encodedLength());
+    }
+
+    /** Returns a copy of the command. */
+    DirectBuffer requestGroup(final long instanceId, final long requestId, final List<Long> userIds,
+        final boolean isParty, final TransferTarget target)
+    {
+        final Destination to = MessageConverter.destinationOf(target);
+        final NewInstance created = target instanceof final NewInstance it ? it : null;
+        final GameParameters parameters = created == null ? GameParameters.NONE : created.parameters();
+        final RequestGroupTransferEncoder command = new RequestGroupTransferEncoder()
+            .wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).requestId(requestId)
+            .toArea(MessageConverter.keywordOf(to.area())).toInstanceId(to.instanceId())
+            .toGame(created == null ? "" : created.gameType()).seatsMax((short)0)
+            .isParty(isParty ? BooleanType.TRUE : BooleanType.FALSE);
+        final RequestGroupTransferEncoder.UsersEncoder users = command.usersCount(userIds.size());
+        userIds.forEach((userId) -> users.next().userId(userId));
+        final RequestGroupTransferEncoder.AttributesEncoder attributes =
+            command.attributesCount(parameters.attributes().size());
+        parameters.attributes().forEach((name, value) -> attributes.next().name(Keyword.of(name))
+            .value(MessageConverter.valueOf(value)).kind(MessageConverter.kindOf(value)));
+        return sendAndCopy(command.putParameters(parameters.bytes(), 0, parameters.bytes().capacity()).encodedLength());
+    }
+
+    private DirectBuffer sendAndCopy(final int encodedLength)
+    {
+        final byte[] copy = new byte[MessageHeaderEncoder.ENCODED_LENGTH + encodedLength];
+        message.getBytes(MESSAGE_OFFSET, copy);
+        send(encodedLength);
+        return new UnsafeBuffer(copy);
     }
 
     /** @param state a whole buffer; null if the game keeps the player. */

@@ -50,7 +50,7 @@ public final class Replica
     /** True if the game runs and no input is queued, as after each tick that the game has not skipped. */
     public boolean canSeed()
     {
-        return instance.isRunning() &&
+        return instance.isRunning() && instance.departures.canSeed() &&
             IntStream.range(0, instance.seats.places()).mapToObj(instance.seats::at)
             .noneMatch((seat) -> seat.isPlaying() && seat.inputsQueued() > 0);
     }
@@ -260,12 +260,14 @@ public final class Replica
     }
 
     /**
-     * Applies what the former primary may have missed: departures and lost connections.
+     * Applies what the former primary may have missed: departures, lost connections and replies to transfers.
      *
      * @param attached for each user that the master has in the instance, 1 if it has a connection and else 0.
      */
     public void reconcile(final Long2LongHashMap attached, final long nowNs)
     {
+        instance.steps.onTime(nowNs);
+        instance.departures.requests.repeat(instance.host.master());
         for (int i = 0; i < instance.seats.places(); i++)
         {
             final Seat seat = instance.seats.at(i);

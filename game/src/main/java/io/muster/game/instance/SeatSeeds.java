@@ -5,6 +5,7 @@ import io.muster.codecs.PayloadKind;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.StandbyPayloadDecoder;
 import io.muster.codecs.StandbyPayloadEncoder;
+import io.muster.codecs.StandbyRequestDecoder;
 import io.muster.codecs.StandbySeatDecoder;
 import io.muster.codecs.StandbySeatEncoder;
 import io.muster.game.output.PayloadVisitor;
@@ -33,6 +34,7 @@ public final class SeatSeeds
             seat.states.visit(payloadWriter(out, place, PayloadKind.STATE));
             seat.currentStates.visitOwn(payloadWriter(out, place, PayloadKind.CURRENT));
         }
+        instance.departures.requests.write(out);
     }
 
     static void write(final Seat seat, final StepBuffer out)
@@ -100,6 +102,12 @@ public final class SeatSeeds
         final byte[] state = new byte[message.endStateLength()];
         message.getEndState(state, 0, state.length);
         end.state = new UnsafeBuffer(state);
+    }
+
+    /** Restores a request for a transfer that has no reply yet. */
+    public static void read(final Instance instance, final StandbyRequestDecoder message)
+    {
+        instance.departures.requests.read(message, instance.runner.stage());
     }
 
     /** Restores an output or a state. Returns false if this node has no memory for it. */

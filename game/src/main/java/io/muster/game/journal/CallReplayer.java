@@ -169,6 +169,14 @@ final class CallReplayer
         return difference;
     }
 
+    /** Compares the answer for a member of a group, which the next call does not tell. */
+    String compareMemberAccepted()
+    {
+        final boolean isAccepted = Boolean.TRUE.equals(isGranted);
+        isGranted = null;
+        return isAccepted ? null : "live: the player was accepted, replay: declined";
+    }
+
     private static boolean isBeforeUpdate(final int templateId)
     {
         return templateId == GameInputDecoder.TEMPLATE_ID || templateId == GameWrittenDecoder.TEMPLATE_ID ||

@@ -1,5 +1,6 @@
 package io.muster.game.journal;
 
+import io.muster.codecs.GameAcceptedMemberEncoder;
 import io.muster.codecs.GameDeclinedEncoder;
 import io.muster.codecs.GameEndedEncoder;
 import io.muster.codecs.GameRankedEncoder;
@@ -7,6 +8,7 @@ import io.muster.codecs.GameRecordedEncoder;
 import io.muster.codecs.GameReleasedEncoder;
 import io.muster.codecs.GameSaidEncoder;
 import io.muster.codecs.GameScoredEncoder;
+import io.muster.codecs.GameSentGroupEncoder;
 import io.muster.codecs.GameStateSentEncoder;
 import io.muster.codecs.GameThrewEncoder;
 import io.muster.codecs.GameTransferredEncoder;
@@ -129,6 +131,30 @@ final class JournalOutputWriter
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick).seat((short)seat)
                 .toArea(MessageConverter.keywordOf(destination.area())).toInstanceId(destination.instanceId())
                 .putState(state, 0, state.capacity());
+            capture.commit();
+        }
+    }
+
+    void groupSent(final JournalCursor cursor, final String request)
+    {
+        final byte[] bytes = utf8(request);
+        final int index = cursor.claim(
+            capture, GameSentGroupEncoder.BLOCK_LENGTH + GameSentGroupEncoder.requestHeaderLength() + bytes.length);
+        if (index > 0)
+        {
+            new GameSentGroupEncoder().wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick).putRequest(bytes, 0, bytes.length);
+            capture.commit();
+        }
+    }
+
+    void memberAccepted(final JournalCursor cursor)
+    {
+        final int index = cursor.claim(capture, GameAcceptedMemberEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            new GameAcceptedMemberEncoder().wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick);
             capture.commit();
         }
     }

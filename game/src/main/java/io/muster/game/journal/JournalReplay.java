@@ -1,5 +1,6 @@
 package io.muster.game.journal;
 
+import io.muster.codecs.GameAcceptedMemberDecoder;
 import io.muster.codecs.GameBegunDecoder;
 import io.muster.codecs.GameDeclinedDecoder;
 import io.muster.codecs.GameDocumentChangedDecoder;
@@ -11,6 +12,7 @@ import io.muster.codecs.GameRecordedDecoder;
 import io.muster.codecs.GameReleasedDecoder;
 import io.muster.codecs.GameSaidDecoder;
 import io.muster.codecs.GameScoredDecoder;
+import io.muster.codecs.GameSentGroupDecoder;
 import io.muster.codecs.GameStateDecoder;
 import io.muster.codecs.GameStateSentDecoder;
 import io.muster.codecs.GameThrewDecoder;
@@ -181,6 +183,7 @@ public final class JournalReplay
             templateId == GameScoredDecoder.TEMPLATE_ID ||
             templateId == GameThrewDecoder.TEMPLATE_ID || templateId == GameWroteDecoder.TEMPLATE_ID ||
             templateId == GameRecordedDecoder.TEMPLATE_ID || templateId == GameTransferredDecoder.TEMPLATE_ID ||
+            templateId == GameSentGroupDecoder.TEMPLATE_ID || templateId == GameAcceptedMemberDecoder.TEMPLATE_ID ||
             templateId == GameDeclinedDecoder.TEMPLATE_ID || templateId == GameRankedDecoder.TEMPLATE_ID;
     }
 
@@ -216,6 +219,9 @@ public final class JournalReplay
                 output(outputs.compareRecorded(recorded.wrapAndApplyHeader(buffer, offset, header)));
             case GameTransferredDecoder.TEMPLATE_ID -> output(
                 outputs.compareTransfer(new GameTransferredDecoder().wrapAndApplyHeader(buffer, offset, header)));
+            case GameSentGroupDecoder.TEMPLATE_ID -> output(
+                outputs.compareGroup(new GameSentGroupDecoder().wrapAndApplyHeader(buffer, offset, header).request()));
+            case GameAcceptedMemberDecoder.TEMPLATE_ID -> output(calls.compareMemberAccepted());
             case GameEndedDecoder.TEMPLATE_ID -> output(outputs.compareEnded());
             case GameThrewDecoder.TEMPLATE_ID -> on(threw.wrapAndApplyHeader(buffer, offset, header));
             case GameStateDecoder.TEMPLATE_ID -> on(state.wrapAndApplyHeader(buffer, offset, header));

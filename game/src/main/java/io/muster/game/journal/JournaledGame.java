@@ -101,6 +101,18 @@ public final class JournaledGame implements WrappingGame
         journal.outputs.transferred(cursor, seat, destination, OutputVerifier.EMPTY);
     }
 
+    /** Records that the game has asked for the transfer of a group. */
+    public void recordGroup(final String request)
+    {
+        journal.outputs.groupSent(cursor, request);
+    }
+
+    /** Records that the game has accepted a member of a group, since no join follows that tells so. */
+    public void recordMemberAccepted()
+    {
+        journal.outputs.memberAccepted(cursor);
+    }
+
     /** Records the state with which the game has let a player go. */
     public void recordHandOver(final int seat, final DirectBuffer state)
     {

@@ -19,8 +19,10 @@ import io.muster.game.GameParameters;
 import io.muster.game.Guild;
 import io.muster.game.InstanceDescription;
 import io.muster.game.LeaveReason;
+import io.muster.game.NewInstance;
 import io.muster.game.Origin;
 import io.muster.game.Player;
+import io.muster.game.TransferTarget;
 import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -77,6 +79,27 @@ public final class MessageConverter
     public static Destination destination(final long area, final long instanceId)
     {
         return new Destination(wordOf(area), instanceId);
+    }
+
+    /** Returns the destination of a target. A new instance has no id yet. */
+    public static Destination destinationOf(final TransferTarget target)
+    {
+        return target instanceof final Destination destination ? destination : Destination.instance(0);
+    }
+
+    /** Returns the text of a request for a group. Replays compare it with that in a journal, so it never changes. */
+    public static String describeGroup(final int[] seats, final boolean isParty, final TransferTarget target)
+    {
+        final String group = (isParty ? "the party of seat " + seats[0] : "the seats " + Arrays.toString(seats));
+        if (target instanceof final NewInstance created)
+        {
+            final byte[] bytes = new byte[created.parameters().bytes().capacity()];
+            created.parameters().bytes().getBytes(0, bytes);
+            return group + " to a new " + created.gameType() + " with " + created.parameters().attributes() + " and " +
+                bytes.length + " bytes of hash " + Arrays.hashCode(bytes);
+        }
+        final Destination to = destinationOf(target);
+        return group + (to.area().isEmpty() ? " to instance " + to.instanceId() : " to the area " + to.area());
     }
 
     /** Returns the arrival of a message. The null value of a message before schema version 5 stands for a join. */

@@ -8,6 +8,7 @@ import io.muster.codecs.GameTransferredDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.game.Destination;
 import io.muster.game.GameEvent;
+import io.muster.game.TransferTarget;
 import io.muster.game.WriteOutcome;
 import io.muster.game.guard.StepStopped;
 import io.muster.game.runner.GameListener;
@@ -75,7 +76,7 @@ final class OutputVerifier implements GameListener
                 case SCORE -> "the score " + detail;
                 case ENDED -> "the end of the game";
                 case WRITE -> detail.toString();
-                case TRANSFER -> NOWHERE.equals(detail) ?
+                case TRANSFER -> detail instanceof String ? "the transfer of " + detail : NOWHERE.equals(detail) ?
                     "the hand-over of " + to + " with " + payload.capacity() + " bytes" :
                     "the transfer of " + to + " to " + detail;
             };
@@ -169,6 +170,11 @@ final class OutputVerifier implements GameListener
         message.wrapState(state);
         return compare(new Output(Kind.TRANSFER, message.seat(), 0, state,
             MessageConverter.destination(message.toArea(), message.toInstanceId())));
+    }
+
+    String compareGroup(final String request)
+    {
+        return compare(new Output(Kind.TRANSFER, 0, request));
     }
 
     String compareDeclined(final String text)
@@ -300,6 +306,12 @@ final class OutputVerifier implements GameListener
     public void onTransferAsked(final int seat, final Destination destination)
     {
         outputs.add(new Output(Kind.TRANSFER, seat, 0, EMPTY, destination));
+    }
+
+    @Override
+    public void onGroupAsked(final int[] seats, final boolean isParty, final TransferTarget target)
+    {
+        outputs.add(new Output(Kind.TRANSFER, 0, MessageConverter.describeGroup(seats, isParty, target)));
     }
 
     @Override

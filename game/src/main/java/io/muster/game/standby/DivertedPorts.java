@@ -1,6 +1,6 @@
 package io.muster.game.standby;
 
-import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.Capability;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.MasterPublisher;
@@ -30,7 +30,6 @@ final class DivertedPorts
         this.ring = ring;
         this.ports = ports;
         ports.master().incarnation(HeldOutput.COMMAND);
-        ports.master().level(MessageHeaderEncoder.SCHEMA_VERSION);
     }
 
     /** Returns the ports of primaries, which pass packets, commands and events to {@link #drain}. */
@@ -38,16 +37,16 @@ final class DivertedPorts
     {
         final RingBuffer ring = ring(HELD_RING_BYTES);
         return new DivertedPorts(ring, new InstanceHost.Ports(
-            new MasterPublisher(ring), host.players().divertedTo(ring), host.journal(),
+            publisher(ring, host), host.players().divertedTo(ring), host.journal(),
             host.events().holdingIn(ring, HeldOutput.EVENT), host.counters(), host.failures()));
     }
 
     /** Returns the ports of standbys, which pass only commands to {@link #drain}. They count and report nothing. */
-    static DivertedPorts muted()
+    static DivertedPorts muted(final InstanceHost host)
     {
         final RingBuffer ring = ring(MUTED_RING_BYTES);
         final InstanceCounters unread = new InstanceCounters(new Counters());
-        return new DivertedPorts(ring, new InstanceHost.Ports(new MasterPublisher(ring), PlayPublisher.muted(unread),
+        return new DivertedPorts(ring, new InstanceHost.Ports(publisher(ring, host), PlayPublisher.muted(unread),
             Journal.off(), EventRecorder.OFF, unread, (failure) -> {}));
     }
 
@@ -58,6 +57,13 @@ final class DivertedPorts
         {
             ring.read(handler);
         }
+    }
+
+    /** A saved game is restored before the first event tells the level, and no lower level has saved games. */
+    private static MasterPublisher publisher(final RingBuffer ring, final InstanceHost host)
+    {
+        final MasterPublisher direct = host.master();
+        return new MasterPublisher(ring, () -> direct.level() == 0 ? Capability.SAVED_GAMES.level() : direct.level());
     }
 
     private static RingBuffer ring(final int bytes)

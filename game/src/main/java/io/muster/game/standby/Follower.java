@@ -2,6 +2,7 @@ package io.muster.game.standby;
 
 import io.muster.codecs.GameStateDecoder;
 import io.muster.codecs.HandOverDecoder;
+import io.muster.codecs.HandOverGroupDecoder;
 import io.muster.codecs.InstanceStepDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
@@ -10,9 +11,11 @@ import io.muster.codecs.SavedWriteDecoder;
 import io.muster.codecs.StandbyBalanceDecoder;
 import io.muster.codecs.StandbyDocumentDecoder;
 import io.muster.codecs.StandbyHoldingDecoder;
+import io.muster.codecs.StandbyJourneyDecoder;
 import io.muster.codecs.StandbyOutcomeDecoder;
 import io.muster.codecs.StandbyPayloadDecoder;
 import io.muster.codecs.StandbyPlayerDecoder;
+import io.muster.codecs.StandbyRequestDecoder;
 import io.muster.codecs.StandbySeatDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.game.BalanceChange;
@@ -25,6 +28,7 @@ import io.muster.game.instance.TickWheel;
 import io.muster.game.journal.CopiedState;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.runner.PreparedGame;
+import io.muster.game.store.Journey;
 import io.muster.game.store.SeatOffer;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.LogText;
@@ -66,6 +70,7 @@ final class Follower
     private long divergedTick;
     private CopiedState seed;
     private PreparedGame prepared;
+    private Journey nextJourney = Journey.NONE;
 
     /** Null unless the game has been given to a loader thread. */
     private LoadTask load;
@@ -126,6 +131,12 @@ final class Follower
                 on(new SavedCommandDecoder().wrapAndApplyHeader(buffer, index, header));
             case HandOverDecoder.TEMPLATE_ID ->
                 replica.instance.on(new HandOverDecoder().wrapAndApplyHeader(buffer, index, header), stepNs);
+            case HandOverGroupDecoder.TEMPLATE_ID ->
+                replica.instance.on(new HandOverGroupDecoder().wrapAndApplyHeader(buffer, index, header), stepNs);
+            case StandbyRequestDecoder.TEMPLATE_ID ->
+                SeatSeeds.read(replica.instance, new StandbyRequestDecoder().wrapAndApplyHeader(buffer, index, header));
+            case StandbyJourneyDecoder.TEMPLATE_ID ->
+                on(new StandbyJourneyDecoder().wrapAndApplyHeader(buffer, index, header));
             default -> context.packets.apply(replica.instance, 0, buffer, index, length, stepNs);
         }
         return RefusalCode.NONE;
@@ -212,8 +223,15 @@ final class Follower
         }
         else
         {
-            replica.join(offer, stepNs);
+            replica.join(offer.with(nextJourney), stepNs);
+            nextJourney = Journey.NONE;
         }
+    }
+
+    private void on(final StandbyJourneyDecoder message)
+    {
+        nextJourney = new Journey(0, message.groupSize(), message.refusal(),
+            MessageConverter.destination(message.toArea(), message.toInstanceId()));
     }
 
     private void on(final SavedCommandDecoder message)

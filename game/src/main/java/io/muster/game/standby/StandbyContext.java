@@ -65,7 +65,7 @@ final class StandbyContext
 
     DivertedPorts muted()
     {
-        muted = muted == null ? DivertedPorts.muted() : muted;
+        muted = muted == null ? DivertedPorts.muted(host) : muted;
         return muted;
     }
 

@@ -7,6 +7,7 @@ import io.muster.codecs.SavedWriteEncoder;
 import io.muster.codecs.StandbyBalanceEncoder;
 import io.muster.codecs.StandbyDocumentEncoder;
 import io.muster.codecs.StandbyHoldingEncoder;
+import io.muster.codecs.StandbyJourneyEncoder;
 import io.muster.codecs.StandbyOutcomeEncoder;
 import io.muster.codecs.StandbyPlayerEncoder;
 import io.muster.codecs.StepKind;
@@ -22,6 +23,7 @@ import io.muster.game.journal.MessageConverter;
 import io.muster.game.journal.TicketConverter;
 import io.muster.game.output.StepBuffer;
 import io.muster.game.runner.GameRunner;
+import io.muster.game.store.Journey;
 import io.muster.game.store.SeatOffer;
 import org.agrona.DirectBuffer;
 
@@ -128,6 +130,14 @@ final class StepWriter
 
     void player(final SeatOffer offer, final boolean isLoaded)
     {
+        final Journey journey = offer.journey();
+        if (!journey.equals(Journey.NONE))
+        {
+            out.commit(new StandbyJourneyEncoder().wrapAndApplyHeader(out.buffer(), out.next(), out.header())
+                .toArea(MessageConverter.keywordOf(journey.destination().area()))
+                .toInstanceId(journey.destination().instanceId()).refusal(journey.refusal())
+                .groupSize((short)journey.groupSize()).limit());
+        }
         final Player player = offer.player();
         final Account account = player.account();
         final StandbyPlayerEncoder message = new StandbyPlayerEncoder()

@@ -173,7 +173,8 @@ public final class InstanceAccounts
             return;
         }
         final Player player = offer.player().withAccount(reply.account);
-        join(new SeatOffer(offer.seat(), player, offer.eventSeq(), offer.fence()), loaded.holding, nowNs);
+        join(new SeatOffer(offer.seat(), player, offer.eventSeq(), offer.fence(), offer.journey()),
+            loaded.holding, nowNs);
     }
 
     /** Offers a player whose account the primary of this standby has loaded. */
@@ -191,6 +192,16 @@ public final class InstanceAccounts
         bySeat[offer.seat()] = holding;
         holding.entry = holding.fence == loadedFence ? loadedEntry : Holding.UNWATCHED;
         if (!listener.joinLoaded(offer, nowNs))
+        {
+            onDeclined(offer);
+        }
+    }
+
+    /** Releases the loaded account of an offer, if it has one. The listener calls this for the members of a group. */
+    public void onDeclined(final SeatOffer offer)
+    {
+        final Holding holding = bySeat[offer.seat()];
+        if (holding != null && holding.fence == offer.fence())
         {
             bySeat[offer.seat()] = null;
             writes.release(holding);

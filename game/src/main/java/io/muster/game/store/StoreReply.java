@@ -57,6 +57,18 @@ public final class StoreReply
         return account != null || outcome == null && code != RefusalCode.NONE;
     }
 
+    /** True for the end of a load without an account. */
+    public boolean isFailedLoad()
+    {
+        return isLoad() && account == null;
+    }
+
+    /** True if the reply is about the account of an offer, and about no earlier seat of that account. */
+    public boolean isFor(final SeatOffer offer)
+    {
+        return holding.fence == offer.fence() && holding.owner == offer.player().accountId();
+    }
+
     public long entry()
     {
         return entry;

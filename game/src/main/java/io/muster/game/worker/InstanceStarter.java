@@ -1,5 +1,6 @@
 package io.muster.game.worker;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
@@ -13,6 +14,7 @@ import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.TickWheel;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.log.LogWriter;
+import io.muster.game.runner.Editions;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.PreparedGame;
 import io.muster.game.standby.Standbys;
@@ -77,7 +79,8 @@ final class InstanceStarter
         {
             notStarted(instanceId, GAME_TYPE_UNKNOWN);
         }
-        else if (!wheel.type().playersMayCreate() && origin.matchId() == 0 && origin.area().isEmpty())
+        else if (!wheel.type().playersMayCreate() && origin.matchId() == 0 && origin.area().isEmpty() &&
+            event.isPrivate() != BooleanType.TRUE)
         {
             notStarted(instanceId, RefusalCode.CREATE_FORBIDDEN);
         }
@@ -157,7 +160,8 @@ final class InstanceStarter
         {
             instances.add(instance, wheel);
             host.counters().instancesStarted.increment();
-            host.master().instanceStarted(instanceId, instances.wantsStandby(instance));
+            host.master().instanceStarted(
+                instanceId, instances.wantsStandby(instance), Editions.of(instance.type().getClass()));
             instance.describeAccess();
             standbys.onStarted(instance, nowNs);
         }

@@ -8,6 +8,7 @@ import io.muster.codecs.DropInstanceDecoder;
 import io.muster.codecs.DurableCountedDecoder;
 import io.muster.codecs.EndInstanceDecoder;
 import io.muster.codecs.HandOverDecoder;
+import io.muster.codecs.HandOverGroupDecoder;
 import io.muster.codecs.KeepSeatsDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
@@ -26,6 +27,7 @@ import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.standby.Standbys;
+import io.muster.game.store.Journey;
 import io.muster.game.store.SeatOffer;
 import io.muster.game.store.StoreReply;
 import io.muster.game.worker.LoadingInstances.LoadingInstance;
@@ -199,6 +201,8 @@ final class MasterAdapter implements MessageHandler
             case NodeDrainingDecoder.TEMPLATE_ID -> on(nodeDraining.wrapAndApplyHeader(buffer, index, header));
             case VersionListedDecoder.TEMPLATE_ID -> instances.wheels().prune();
             case HandOverDecoder.TEMPLATE_ID -> on(handOver.wrapAndApplyHeader(buffer, index, header));
+            case HandOverGroupDecoder.TEMPLATE_ID ->
+                on(new HandOverGroupDecoder().wrapAndApplyHeader(buffer, index, header));
             default -> onStandbyEvent(buffer, index);
         }
     }
@@ -296,10 +300,21 @@ final class MasterAdapter implements MessageHandler
             final Player visitor = MessageConverter.withTicket(named, bytes);
             // A master below level 5 sends the null value, which is negative.
             final Player player = event.accountId() > 0 ? visitor.withAccount(new Account(event.accountId())) : visitor;
-            instance.offerSeat(
-                new SeatOffer(event.seat(), player, event.eventSeq(), Math.max(0, event.fence())), nowNs);
+            instance.offerSeat(new SeatOffer(
+                event.seat(), player, event.eventSeq(), Math.max(0, event.fence()), journeyOf(event)), nowNs);
             removeIfGone(instance);
         }
+    }
+
+    private static Journey journeyOf(final OfferSeatDecoder event)
+    {
+        if (event.actingVersion() < OfferSeatDecoder.groupIdSinceVersion() ||
+            event.groupSize() == 0 && event.refusal() == RefusalCode.NONE)
+        {
+            return Journey.NONE;
+        }
+        return new Journey(event.groupId(), event.groupSize(), event.refusal(),
+            MessageConverter.destination(event.toArea(), event.toInstanceId()));
     }
 
     private void on(final VacateSeatDecoder event)
@@ -313,6 +328,16 @@ final class MasterAdapter implements MessageHandler
     }
 
     private void on(final HandOverDecoder event)
+    {
+        final Instance instance = instances.byId(event.instanceId());
+        if (instance != null)
+        {
+            instance.on(event, nowNs);
+            removeIfGone(instance);
+        }
+    }
+
+    private void on(final HandOverGroupDecoder event)
     {
         final Instance instance = instances.byId(event.instanceId());
         if (instance != null)

@@ -5,6 +5,7 @@ import io.muster.game.Account;
 import io.muster.game.Document;
 import io.muster.game.Player;
 import io.muster.game.host.FakeWorldNodes.WorldRequest;
+import io.muster.game.store.Journey;
 import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,6 +103,55 @@ class AccountJoinTest
 
         assertEquals(List.of("declined NONE"), node.commands());
         assertEquals(List.of("100/3 PUT stale"), node.serve());
+    }
+
+    @Test
+    void shouldJoinAGroupWhenItsLastAccountHasLoaded()
+    {
+        final List<WorldRequest> reads = offerGroup("ada", "bob");
+        node.offer(1, 7, 0, "visitor");
+        node.world.succeed(reads.get(1));
+        assertEquals(List.of(), node.commands());
+
+        node.world.succeed(reads.get(0));
+
+        assertEquals(List.of("accepted 5", "accepted 6", "accepted 7"), node.commands());
+        assertEquals(List.of(5L, 5L, 0L),
+            node.games.get(0).players.stream().map((it) -> it.account().balance("coins")).toList());
+    }
+
+    @Test
+    void shouldReleaseAllAccountsOfAGroupThatTheGameDeclines()
+    {
+        offerGroup("ada", "bob").forEach(node.world::succeed);
+        node.offer(1, 7, 0, "nobody");
+
+        assertEquals(List.of("declined NONE"), node.commands());
+        assertEquals(List.of("100/1 release", "101/1 release"), node.serve().stream().sorted().toList());
+        assertEquals(List.of(), node.games.get(0).players);
+    }
+
+    @Test
+    void shouldReleaseAllAccountsOfAGroupIfOneFailsToLoad()
+    {
+        final List<WorldRequest> reads = offerGroup("ada", "bob");
+        node.offer(1, 7, 0, "visitor");
+        node.world.succeed(reads.get(0));
+
+        node.world.page(reads.get(1), RefusalCode.OWNER_DELETED, false);
+
+        assertEquals(List.of("declined OWNER_DELETED"), node.commands());
+        assertEquals(List.of("100/1 release", "101/1 release"), node.serve().stream().sorted().toList());
+        assertEquals(List.of(), node.games.get(0).players);
+    }
+
+    /** Offers the first two of three members, and returns their reads. */
+    private List<WorldRequest> offerGroup(final String first, final String second)
+    {
+        node.messages.journey = new Journey(1, 3, RefusalCode.NONE, Journey.NONE.destination());
+        node.offer(1, 5, 100, first);
+        node.offer(1, 6, 101, second);
+        return node.requests();
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.muster.game.GameParameters;
 import io.muster.game.Origin;
 import io.muster.game.Player;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.store.Journey;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes messages to a game node. Each method writes one message at offset 0 and returns its length. */
@@ -43,6 +44,7 @@ public final class TestMessages
     public GameParameters parameters = GameParameters.NONE;
 
     /** The match and the room in later calls of {@link #startInstance}. */
+    public Journey journey = Journey.NONE;
     public Origin origin = Origin.NONE;
 
     /** The TicketAttributes in later calls of {@link #offerSeat}. */
@@ -63,6 +65,7 @@ public final class TestMessages
             .version(Keyword.NONE)
             .putGameType(GameTypes.bytesOf(gameType), 0)
             .seatsMax((short)seatsMax)
+            .isPrivate(BooleanType.FALSE)
             .matchId(origin.matchId())
             .queue(origin.queue().isEmpty() ? 0 : Keyword.of(origin.queue()))
             .code(origin.code().isEmpty() ? 0 : Keyword.of(origin.code()))
@@ -117,6 +120,11 @@ public final class TestMessages
             .fence(0)
             .guildId(player.guild().id())
             .guildRank((short)player.guild().rank())
+            .groupId((int)journey.groupId())
+            .groupSize((short)journey.groupSize())
+            .refusal(journey.refusal())
+            .toArea(Keyword.NONE)
+            .toInstanceId(journey.destination().instanceId())
             .name(name)
             .putJoinData(player.joinData(), 0, player.joinData().capacity())
             .putTicket(ticket, 0, ticket.length)

@@ -230,7 +230,7 @@ final class WorkerFixture
         return sent;
     }
 
-    private void event(final int length)
+    void event(final int length)
     {
         channel.events().write(WorkerChannel.EVENT, messages.buffer, 0, length);
     }

@@ -1,0 +1,192 @@
+package io.muster.game.instance;
+
+import io.muster.codecs.Capability;
+import io.muster.codecs.HandOverDecoder;
+import io.muster.codecs.HandOverGroupDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
+import io.muster.game.Destination;
+import io.muster.game.Game;
+import io.muster.game.TransferTarget;
+import io.muster.game.journal.MessageConverter;
+import io.muster.game.runner.GameRunner;
+import io.muster.game.runner.GroupCalls;
+import org.agrona.DirectBuffer;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** The source's side of transfers: sends the requests of a game, and passes the master's replies to the game. */
+final class Departures
+{
+    final OpenRequests requests = new OpenRequests();
+
+    /** The groups that an instance from before feature level 7 has asked for. The end of the tick refuses them. */
+    private final List<EarlyGroup> early = new ArrayList<>();
+    private final Instance instance;
+
+    private record EarlyGroup(List<Long> userIds, Destination destination)
+    {
+    }
+
+    Departures(final Instance instance)
+    {
+        this.instance = instance;
+    }
+
+    void ask(final Seat seat, final Destination destination)
+    {
+        final DirectBuffer command = instance.host.master().requestTransfer(instance.id(), seat, destination);
+        if (command != null && knowsGroups())
+        {
+            requests.nextId();
+            requests.open(seat.number, command);
+        }
+    }
+
+    void ask(final int[] seats, final boolean isParty, final TransferTarget target)
+    {
+        final List<Long> userIds = Arrays.stream(seats).mapToObj((seat) -> instance.seats.at(seat).userId).toList();
+        if (knowsGroups())
+        {
+            requests.open(Game.NO_SEAT,
+                instance.host.master().requestGroup(instance.id(), requests.nextId(), userIds, isParty, target));
+        }
+        else
+        {
+            early.add(new EarlyGroup(userIds, MessageConverter.destinationOf(target)));
+        }
+    }
+
+    /** The level of the instance decides, since a primary and its standby learn of a new level at different steps. */
+    private boolean knowsGroups()
+    {
+        return instance.runner.stage().featureLevel() >= Capability.GROUP_TRAVEL.level();
+    }
+
+    /** True if a seed has all that is pending. */
+    boolean canSeed()
+    {
+        return early.isEmpty();
+    }
+
+    /** Refuses the groups that the master cannot be asked for. Those that are asked for meanwhile wait for a tick. */
+    void refuseEarly(final long nowNs)
+    {
+        for (int count = early.size(); count > 0; count--)
+        {
+            final EarlyGroup group = early.remove(0);
+            instance.actions.vacateReleased(nowNs);
+            refuse(group.userIds, group.destination, RefusalCode.TEMPLATE_UNKNOWN);
+        }
+    }
+
+    /** Handles the reply for one player. The game gets the queued inputs before it lets a player go. */
+    void on(final HandOverDecoder event, final long nowNs)
+    {
+        final Destination destination = MessageConverter.destination(event.toArea(), event.toInstanceId());
+        final Seat seat = instance.seats.of(event.userId());
+        final long requestId = seat == null ? 0 : requests.oldestOf(seat.number);
+        if (event.code() == RefusalCode.NONE && seat != null && seat.isPlaying() && seat.inputsQueued() > 0)
+        {
+            instance.applyQueuedInputs(nowNs);
+        }
+        requests.close(requestId);
+
+        // The master ends the transfer of a seat that is closing when it learns of that end.
+        if (!isStaying(seat))
+        {
+            return;
+        }
+        if (event.code() != RefusalCode.NONE)
+        {
+            if (requestId != 0 || !knowsGroups())
+            {
+                instance.runner.transferRefused(seat.number, destination, event.code().name());
+            }
+        }
+        else if (!instance.actions.handOver(seat, event.transferId(), destination, nowNs))
+        {
+            instance.host.master().seatHandedOver(instance.id(), seat, event.transferId(), null);
+        }
+    }
+
+    /** Handles the reply for a group, which leaves whole or not at all. */
+    void on(final HandOverGroupDecoder event, final long nowNs)
+    {
+        final Destination destination = MessageConverter.destination(event.toArea(), event.toInstanceId());
+        final List<Long> userIds = new ArrayList<>();
+        event.users().forEach((user) -> userIds.add(user.userId()));
+        final boolean isFirst = requests.isFirstReply(event.requestId());
+        RefusalCode code = event.code();
+        if (code == RefusalCode.NONE && !isHandedOver(userIds, event.transferId()))
+        {
+            if (isFirst && stayingOf(userIds).stream().anyMatch((seat) -> seat.inputsQueued() > 0))
+            {
+                instance.applyQueuedInputs(nowNs);
+            }
+            instance.actions.vacateReleased(nowNs);
+            code = isFirst && stayingOf(userIds).size() == userIds.size() ?
+                handOver(stayingOf(userIds), event.transferId(), destination, nowNs) :
+                keep(stayingOf(userIds), event.transferId(), RefusalCode.PARTY_CHANGED);
+        }
+        requests.close(event.requestId());
+        if (code != RefusalCode.NONE && isFirst && event.requestId() > 0)
+        {
+            instance.actions.vacateReleased(nowNs);
+            refuse(userIds, destination, code);
+        }
+    }
+
+    /** True for the repetition after a takeover, while a member still receives its last events. */
+    private boolean isHandedOver(final List<Long> userIds, final long transferId)
+    {
+        return userIds.stream().map(instance.seats::of).anyMatch((seat) ->
+            seat != null && seat.end.reason == SeatReason.TRANSFERRED && seat.end.transferId == transferId);
+    }
+
+    private RefusalCode handOver(
+        final List<Seat> members, final long transferId, final Destination destination, final long nowNs)
+    {
+        final GameRunner runner = instance.runner;
+        final List<DirectBuffer> states = GroupCalls.handOver(runner, numbersOf(members), destination);
+        if (states.size() == members.size())
+        {
+            instance.actions.depart(members, transferId, states, nowNs);
+            return RefusalCode.NONE;
+        }
+
+        // The master names the first member that is kept as the cause.
+        final List<Seat> kept = new ArrayList<>(members);
+        kept.add(0, kept.remove(states.size()));
+        kept.removeIf((seat) -> !isStaying(seat));
+        return keep(kept, transferId, RefusalCode.TRANSFER_DECLINED);
+    }
+
+    private RefusalCode keep(final List<Seat> members, final long transferId, final RefusalCode code)
+    {
+        members.forEach((seat) -> instance.host.master().seatHandedOver(instance.id(), seat, transferId, null));
+        return code;
+    }
+
+    private void refuse(final List<Long> userIds, final Destination destination, final RefusalCode code)
+    {
+        GroupCalls.refuse(instance.runner, numbersOf(stayingOf(userIds)), destination, code.name());
+    }
+
+    private List<Seat> stayingOf(final List<Long> userIds)
+    {
+        return userIds.stream().map(instance.seats::of).filter(Departures::isStaying).toList();
+    }
+
+    private static boolean isStaying(final Seat seat)
+    {
+        return seat != null && seat.isPlaying() && !seat.isSpectator && seat.end.leaveReason == null;
+    }
+
+    private static int[] numbersOf(final List<Seat> seats)
+    {
+        return seats.stream().mapToInt((seat) -> seat.number).toArray();
+    }
+}

@@ -1,0 +1,122 @@
+package io.muster.game.instance;
+
+import io.muster.codecs.StandbyRequestDecoder;
+import io.muster.codecs.StandbyRequestEncoder;
+import io.muster.game.Game;
+import io.muster.game.Stage;
+import io.muster.game.output.StepBuffer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The transfers that a game has asked for, until the master replies.
+ * <p>
+ * A reply is lost if it reaches a primary that fails before its standby has the step. The standby knows the same open
+ * requests, and repeats them after the takeover. A request can so get two replies, and only the first finds it open.
+ */
+final class OpenRequests
+{
+    /** A game that has ended waits so long for the replies. Then its players lose their seats as at any other end. */
+    private static final int END_WAIT_SECONDS_MAX = 30;
+    private static final long NOT_ENDED = -1;
+    private static final Request NO_REQUEST = new Request(Game.NO_SEAT, new UnsafeBuffer(new byte[0]));
+
+    private final Map<Long, Request> byId = new LinkedHashMap<>();
+    private long lastId;
+    private long endTick = NOT_ENDED;
+
+    /** @param seat of a single player, whose request gets no reply once the seat has ended; NO_SEAT for a group. */
+    private record Request(int seat, DirectBuffer command)
+    {
+    }
+
+    long nextId()
+    {
+        return ++lastId;
+    }
+
+    /** Opens the request with the last id. */
+    void open(final int seat, final DirectBuffer command)
+    {
+        byId.put(lastId, new Request(seat, command));
+    }
+
+    /** Returns the oldest request for a single player, or 0. Its reply has no id, but the replies keep their order. */
+    long oldestOf(final int seat)
+    {
+        return byId.entrySet().stream().filter((it) -> it.getValue().seat == seat).mapToLong(Map.Entry::getKey)
+            .findFirst().orElse(0);
+    }
+
+    /** True if a reply has no request, as for a transfer that a player has asked for, or its request is open. */
+    boolean isFirstReply(final long requestId)
+    {
+        return requestId == 0 || byId.containsKey(requestId);
+    }
+
+    void close(final long requestId)
+    {
+        byId.remove(requestId);
+    }
+
+    void onSeatEnded(final int seat)
+    {
+        if (!byId.isEmpty())
+        {
+            byId.values().removeIf((request) -> request.seat == seat);
+        }
+    }
+
+    void onGameEnded(final long tick)
+    {
+        endTick = endTick == NOT_ENDED ? tick : endTick;
+    }
+
+    /** True if a game that has ended shall still wait for a reply. */
+    boolean areAwaited(final long tick, final int ticksPerSecond)
+    {
+        return !byId.isEmpty() && tick - endTick < (long)END_WAIT_SECONDS_MAX * ticksPerSecond;
+    }
+
+    void repeat(final MasterPublisher master)
+    {
+        byId.values().forEach((request) -> master.forward(request.command, 0, request.command.capacity()));
+    }
+
+    /** Appends the open requests to a seed. Writes nothing if there has been none, as below feature level 7. */
+    void write(final StepBuffer out)
+    {
+        byId.forEach((id, request) -> write(id, request, out));
+        if (lastId != 0)
+        {
+            write(lastId, NO_REQUEST, out);
+        }
+    }
+
+    private void write(final long id, final Request request, final StepBuffer out)
+    {
+        out.commit(new StandbyRequestEncoder().wrapAndApplyHeader(out.buffer(), out.next(), out.header())
+            .requestId(id).endTick(endTick).seat((short)request.seat)
+            .putMessage(request.command, 0, request.command.capacity()).limit());
+    }
+
+    /** The state of a game does not say that the game has ended, so this repeats the end. */
+    void read(final StandbyRequestDecoder message, final Stage stage)
+    {
+        endTick = message.endTick();
+        if (endTick != NOT_ENDED)
+        {
+            stage.end();
+        }
+        lastId = message.requestId();
+        final byte[] command = new byte[message.messageLength()];
+        message.getMessage(command, 0, command.length);
+        if (command.length > 0)
+        {
+            open(message.seat(), new UnsafeBuffer(command));
+        }
+    }
+}
