@@ -129,7 +129,7 @@ public final class Server implements Node
         open(onAnyFailure);
         final List<Path> jars = served.build(url(), settings.furtherJars, directory.isNew());
         startNodes();
-        startGameNode(jars, Map.of());
+        startGameNode(jars, Map.of(), false);
         return description();
     }
 
@@ -202,14 +202,21 @@ public final class Server implements Node
     /**
      * Begins the start of the game node, whose jars must exist now. Any thread may call this.
      *
-     * @param jars      of the project.
-     * @param overrides settings of the game node that take precedence over all others.
+     * @param jars           of the project.
+     * @param overrides      settings of the game node that take precedence over all others.
+     * @param checksRestores true if its games shall try a restore now and then.
      */
-    public synchronized void startGameNode(final List<Path> jars, final Map<String, String> overrides)
+    public synchronized void startGameNode(
+        final List<Path> jars, final Map<String, String> overrides, final boolean checksRestores)
     {
         if (!isClosed)
         {
-            game = new StartingNode(new GameNode(settings.ofGame(jars, overrides), threads), null, onFailure);
+            final GameNode node = new GameNode(settings.ofGame(jars, overrides), threads);
+            if (checksRestores)
+            {
+                node.checkRestores();
+            }
+            game = new StartingNode(node, null, onFailure);
         }
     }
 

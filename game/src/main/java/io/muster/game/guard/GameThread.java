@@ -82,6 +82,31 @@ public final class GameThread extends Thread
         beginStep();
     }
 
+    /** Runs work as a step of its own inside the present step. A stop of that work does not stop the present step. */
+    public static void runApart(final StepBudget ownBudget, final Runnable work)
+    {
+        if (!(currentThread() instanceof GameThread thread))
+        {
+            work.run();
+            return;
+        }
+
+        final StepBudget budget = thread.budget;
+        final StepStopped stop = thread.stop;
+        final boolean hasStandby = thread.hasStandby;
+        beginStep(ownBudget);
+        try
+        {
+            work.run();
+        }
+        finally
+        {
+            beginStep(budget);
+            thread.stop = stop;
+            thread.hasStandby = hasStandby;
+        }
+    }
+
     /** Notes the sender of the input that the game gets next; null after the inputs. */
     public static void noteInput(final Player sender)
     {

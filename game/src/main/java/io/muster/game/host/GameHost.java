@@ -6,6 +6,7 @@ import io.muster.game.call.ServiceTools;
 import io.muster.game.guard.StepLimits;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.instance.InstanceHost;
+import io.muster.game.instance.RestoreChecks;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.store.StoreClient;
 import io.muster.game.version.VersionLibrary;
@@ -26,6 +27,7 @@ import java.util.List;
 public final class GameHost implements AutoCloseable
 {
     private final List<WorkerAgent> workers = new ArrayList<>();
+    private final List<InstanceHost> hosts = new ArrayList<>();
     private final InstanceCounters counted;
     private final StepLimits stepLimits;
     private final GameAgent agent;
@@ -63,6 +65,7 @@ public final class GameHost implements AutoCloseable
             final InstanceHost host = new InstanceHost(settings.limits, stepLimits, channel.commands(),
                 channel.toPlayers(), environment.journals().get(), new StoreClient(environment.store(), i),
                 environment.events().newRecorder(), counted, environment.reports());
+            hosts.add(host);
             workers.add(new WorkerAgent(i, services.nodeId(), clock, channel, library, host, environment.loader(),
                 environment.secrets(), counters));
         }
@@ -71,6 +74,12 @@ public final class GameHost implements AutoCloseable
         agent = new GameAgent(services.nodeId(), clock, channels, types, settings, environment,
             new HostCounters(counters, counted), stepLimits, versions,
             new ServiceHost(services, versions, environment.reports()));
+    }
+
+    /** Lets all instances try restores. To be called before the workers run. */
+    public void checkRestores(final RestoreChecks checks)
+    {
+        hosts.forEach((host) -> host.checkRestores(checks));
     }
 
     public GameAgent agent()

@@ -8,6 +8,7 @@ import io.muster.game.call.ServiceTools;
 import io.muster.game.crash.CrashQueue;
 import io.muster.game.crash.FatalFaults;
 import io.muster.game.guard.GameThread;
+import io.muster.game.instance.RestoreChecks;
 import io.muster.game.jar.LibraryWarnings;
 import io.muster.game.journal.Journal;
 import io.muster.game.log.LogWriter;
@@ -82,6 +83,7 @@ public final class GameNode implements Node
     private final LogWriter gameLog =
         resources.add(LogWriter.ofProcess((line) -> System.out.println(line), (line) -> System.err.println(line)));
     private Capture capture;
+    private boolean checksRestores;
     private volatile FatalFaults fatalFaults;
     private volatile boolean hasFailed;
 
@@ -99,6 +101,12 @@ public final class GameNode implements Node
         game = new GameSettings(settings);
         gameTypes = GameTypeRegistry.withJars(game.types, game.jars);
         settings.require(game.savesGames || game.durableTypes.equals(Set.of("")), "game.durable needs game.savedGames");
+    }
+
+    /** Lets the games try a restore now and then, as {@code muster dev} does. To be called before the start. */
+    public void checkRestores()
+    {
+        checksRestores = true;
     }
 
     public static void main(final String[] args)
@@ -153,6 +161,7 @@ public final class GameNode implements Node
         saves.loadVersions(library);
         final GameHost host = new GameHost(game, gameTypes.types(), library, masterFiles(spool, threads),
             SystemNanoClock.INSTANCE, counters, environment, serviceTools(threads));
+        host.checkRestores(checksRestores ? new RestoreChecks(SystemNanoClock.INSTANCE, loaders, log) : null);
         fatalFaults = new FatalFaults(crashes, (thread) -> host.workers().stream()
             .filter((worker) -> worker.roleName().equals(thread.getName()))
             .mapToLong(WorkerAgent::calledInstanceId).findFirst().orElse(loaders.instanceOf(thread)),

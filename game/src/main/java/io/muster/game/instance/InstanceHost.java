@@ -21,6 +21,7 @@ public final class InstanceHost
     private final BufferPool pool;
     private final StoreClient store;
     private Ports ports;
+    private RestoreChecks restoreChecks;
 
     /**
      * The receivers of all that an instance emits, except its writes.
@@ -89,6 +90,18 @@ public final class InstanceHost
     public InstanceHost copy(final Ports newPorts)
     {
         return new InstanceHost(limits, stepLimits, pool, store, newPorts);
+    }
+
+    /** Lets the instances that this worker starts try restores. To be called before the worker runs. */
+    public void checkRestores(final RestoreChecks checks)
+    {
+        restoreChecks = checks;
+    }
+
+    /** Returns null except under {@code muster dev}. */
+    RestoreChecks restoreChecks()
+    {
+        return restoreChecks;
     }
 
     void connect(final Ports newPorts)

@@ -16,6 +16,7 @@ public final class InstanceRegistry
     static final int ENDED_MAX = 4096;
 
     private final TickWheels wheels;
+    private final InstanceHost host;
     private final int instancesMax;
     private final boolean hasStandbys;
     private final InstanceCounters counters;
@@ -30,6 +31,7 @@ public final class InstanceRegistry
     public InstanceRegistry(final TickWheels wheels, final InstanceHost host, final WorkerProgress progress)
     {
         this.wheels = wheels;
+        this.host = host;
         instancesMax = host.limits().instancesMax();
         hasStandbys = host.limits().hasStandbys();
         counters = host.counters();
@@ -94,6 +96,10 @@ public final class InstanceRegistry
         counters.instances.increment();
         counters.countSnapshot(instance, 1);
         counters.instancesAlone.getAndAdd(wantsStandby(instance) ? 1 : 0);
+        if (host.restoreChecks() != null && instance.hasSnapshot)
+        {
+            host.restoreChecks().add(instance.runner);
+        }
     }
 
     /** Removes an instance that has ended. */

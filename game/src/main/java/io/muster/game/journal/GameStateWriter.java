@@ -89,7 +89,7 @@ final class GameStateWriter
             .seatsMax((short)cursor.seatsMax)
             .version(cursor.version)
             .loadedChecksum(cursor.loadedChecksum)
-            .writeCount(runner.writeCount()).tickZeroMs(runner.timeOf(0))
+            .writeCount(runner.writeCount()).tickZeroMs(runner.timeOf(0)).featureLevel(levelOf(stage))
             .matchId(cursor.origin.matchId()).queue(cursor.queue).code(cursor.code).area(cursor.area)
             .isLocked(MessageConverter.flag(runner.room().isLocked()))
             .isUnlisted(MessageConverter.flag(runner.room().isUnlisted()))
@@ -102,6 +102,12 @@ final class GameStateWriter
         return message.putState(state, 0, state.capacity()).putParameters(parameters, 0, parameters.capacity())
             .putLabel(runner.room().label(), 0, runner.room().label().capacity())
             .putRandomKey(stage.random().key(), 0, stage.random().key().capacity()).limit();
+    }
+
+    /** Below level 7, the key of the random numbers tells the level of an instance. */
+    static short levelOf(final Stage stage)
+    {
+        return (short)(stage.featureLevel() < GameStateEncoder.featureLevelSinceVersion() ? 0 : stage.featureLevel());
     }
 
     private void writeAttributes(final InstanceDescription description)

@@ -69,6 +69,7 @@ final class JournalCallWriter
                 begun.wrapAndApplyHeader(capture.buffer(), index, header)
                     .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
                     .seed(stage.random().state()).tickZeroMs(stage.nowMs())
+                    .featureLevel(GameStateWriter.levelOf(stage))
                     .putGameType(cursor.gameType, 0)
                     .seatsMax((short)cursor.seatsMax)
                     .version(cursor.version).loadedChecksum(cursor.loadedChecksum)

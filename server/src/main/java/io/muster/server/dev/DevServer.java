@@ -108,7 +108,7 @@ public final class DevServer implements Node
         {
             awaitChange();
         }
-        server.startGameNode(project.jars(), WITHOUT_SAVED_GAMES);
+        server.startGameNode(project.jars(), WITHOUT_SAVED_GAMES, true);
         writeTypes(project.bundle());
         if (servesPage)
         {

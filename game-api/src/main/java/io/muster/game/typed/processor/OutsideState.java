@@ -1,6 +1,7 @@
 package io.muster.game.typed.processor;
 
 import io.muster.game.service.Service;
+import io.muster.game.typed.AfterRestore;
 import io.muster.game.typed.Rules;
 
 import java.util.List;
@@ -35,7 +36,20 @@ record OutsideState(ProjectSources project, Findings findings)
         {
             changingStaticsOf(game, game).forEach((it) -> findings.unless(false, it, "all instances share the static " +
                 Findings.nameOf(it) + ", and a snapshot lacks it; move it into the state"));
+            checkTransients((TypeElement)game);
         }
+    }
+
+    /** A declaration does not tell a mere buffer from lost state, so the author must decide. */
+    private void checkTransients(final TypeElement game)
+    {
+        final boolean hasCallback =
+            lineageOf(game).anyMatch((it) -> it.toString().equals(AfterRestore.class.getName()));
+        ElementFilter.fieldsIn(game.getEnclosedElements()).stream()
+            .filter((it) -> !it.getModifiers().contains(Modifier.STATIC))
+            .forEach((it) -> findings.unless(hasCallback, it, "a move or a takeover resets the transient " +
+            Findings.nameOf(it) + "; move it into the state with @SeenBy(NOBODY), or implement AfterRestore and" +
+            " rebuild it there"));
     }
 
     private void checkService(final TypeElement service)

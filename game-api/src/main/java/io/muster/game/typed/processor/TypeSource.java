@@ -34,7 +34,6 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
-import javax.lang.model.util.Types;
 import javax.tools.Diagnostic;
 
 /** Checks one game with {@link Rules}, and generates the source of its game type. */
@@ -153,10 +152,6 @@ final class TypeSource
         otherEvents().filter((it) -> source.format == 1).forEach((it) -> messager.printMessage(Diagnostic.Kind.WARNING,
             game.getSimpleName() + " cannot send " + it + "; declare it directly in the game, or @Rules(format = 2)",
             game));
-        ElementFilter.fieldsIn(game.getEnclosedElements()).stream()
-            .filter((it) -> !it.getModifiers().contains(Modifier.STATIC) && isCollection(it.asType()))
-            .forEach((it) -> messager.printMessage(Diagnostic.Kind.NOTE, it + " is empty again after a move or a" +
-            " takeover; to keep it, move it into the state with @SeenBy(NOBODY)", it));
     }
 
     private Rules.Spectators spectatorsSee()
@@ -180,15 +175,9 @@ final class TypeSource
         {
             Mistake.unless(field.getModifiers().containsAll(Set.of(Modifier.STATIC, Modifier.FINAL)) ||
                 field.getModifiers().contains(Modifier.TRANSIENT), field, "a snapshot would lack " + field +
-                "; move it into the state, with @SeenBy(NOBODY) if it is secret, or mark a mere buffer as transient");
+                "; move it into the state, with @SeenBy(NOBODY) if it is secret, or mark it as transient and rebuild" +
+                " it in AfterRestore.afterRestore");
         }
-    }
-
-    private boolean isCollection(final TypeMirror type)
-    {
-        final Types types = environment.getTypeUtils();
-        return Stream.of(Iterable.class, Map.class).anyMatch((it) -> types.isAssignable(types.erasure(type),
-            types.erasure(environment.getElementUtils().getTypeElement(it.getName()).asType())));
     }
 
     private String settings()

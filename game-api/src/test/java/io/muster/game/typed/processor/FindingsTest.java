@@ -54,11 +54,14 @@ class FindingsTest
         @Service class Branch extends Bank { } // ! does not offer the inherited Bank.pay
         @Rules(name = "demo", seatsMax = 2, format = 2) class Demo extends TypedGame<Demo.World> {
         static transient int round; // ! all instances share the static Demo.round
+        transient int[] cells = new int[9]; // ! resets the transient Demo.cells
         static class World { @Owner int seat; @Max(3) String name; Step last;
         @Owner int second; // ! only one owner
         @Range(min = 0, max = 9) int lives; } // ! @Range on Demo.World.lives has no effect
         record Step(@Range(min = 0, max = 1) int dx) { }
         @Input void go(@Range(min = 0, max = 0) int seat, Step step) { } } // ! @Range on Demo.go.seat
+        @Rules(name = "maze", seatsMax = 2, format = 2) class Maze extends TypedGame<Maze.Hall> implements AfterRestore
+        { transient int[] cells; public void afterRestore() { } static class Hall { int x; } }
         """;
     private static final String GAME = """
         @Rules(name = "demo", seatsMax = 2, spectatorsMax = 1) class Demo extends TypedGame<Demo.World> {

@@ -94,13 +94,6 @@ class RulesCompilerTest
     }
 
     @Test
-    void shouldNameACollectionThatASnapshotLeavesOut() throws IOException
-    {
-        assertError(MEMBER_LINE, "seen is empty again",
-            compile("", "transient Map<String, Unit> seen; transient int i;"));
-    }
-
-    @Test
     void shouldRegisterTheTypeBesideOtherGamesAndCompileWithoutWarnings() throws Exception
     {
         final Path services = folder.resolve("META-INF/services/io.muster.game.GameType");
