@@ -38,9 +38,9 @@ public final class NameRules
     private static final int CHARACTERS_MAX = 16;
     /** The first pass, and the repetitions of RFC 8264, section 7. */
     private static final int PASSES_MAX = 4;
+    private static final CharacterTable TABLE = new CharacterTable();
 
-    private final CharacterTable table = new CharacterTable();
-    private final CharacterRules characters = new CharacterRules(table);
+    private final CharacterRules characters = new CharacterRules(TABLE);
     private final Set<String> reserved;
 
     /** @param reservedNames names that no player may have. Names that look like one of them are refused too. */
@@ -150,7 +150,7 @@ public final class NameRules
         final StringBuilder latin = new StringBuilder();
         Normalizer.normalize(text, Normalizer.Form.NFD).codePoints()
             .filter((it) -> !CharacterTable.isJoiner(it))
-            .forEach((it) -> latin.append(table.lookalike(it)));
+            .forEach((it) -> latin.append(TABLE.lookalike(it)));
         return fold(latin.toString());
     }
 
