@@ -68,21 +68,15 @@ class LaunchScriptTest
     }
 
     @Test
-    void shouldStartFromAnyDirectoryWithoutAWarning()
+    void shouldStartFromAnyDirectoryAndThroughASymbolicLinkWithoutAWarning() throws IOException
     {
-        final MusterProcess run = run(copy.resolve("muster").toString(), "--version");
+        final Path link = Files.createSymbolicLink(folder.resolve("link"), copy.resolve("muster"));
+
+        final MusterProcess run = run(link.toString(), "--version");
 
         assertEquals(0, run.exitStatus(), run::text);
         assertTrue(run.out().startsWith("Muster "), run::text);
         assertEquals("", run.err());
-    }
-
-    @Test
-    void shouldStartThroughASymbolicLink() throws IOException
-    {
-        final Path link = Files.createSymbolicLink(folder.resolve("link"), copy.resolve("muster"));
-
-        assertEquals(0, run(link.toString(), "--version").exitStatus());
     }
 
     @Test

@@ -46,7 +46,18 @@ public record PlantedFault(String sdk, String file, String text, String replacem
         return source.replace(text, replacement);
     }
 
-    public List<String> bundle(final Path folder, final Path esbuild) throws IOException
+    /** Installs the tools of the SDK for TypeScript into a folder, and returns their bundler. */
+    static Path installBundler(final Path folder) throws IOException
+    {
+        for (final String name : List.of("package.json", "package-lock.json"))
+        {
+            Files.copy(RunnerReport.ROOT.resolve("client/typescript").resolve(name), folder.resolve(name));
+        }
+        build(folder, "npm", "ci", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund");
+        return folder.resolve("node_modules/.bin/esbuild");
+    }
+
+    List<String> bundle(final Path folder, final Path esbuild) throws IOException
     {
         plantInCopy(folder, "client/typescript/src", "client/typescript/plain", "client/typescript/test",
             "client/typescript/package.json", "client/src/main/js", "codecs/src/main/sbe");

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The conversations find the planted faults that need a compiler. {@code SdksTest} has those of the bundles. */
+/** The conversations find the planted faults of each SDK. */
 @Tag("browser")
 class PlantedFaultsIT
 {
@@ -22,6 +22,18 @@ class PlantedFaultsIT
         for (final PlantedFault fault : PlantedFault.of("java"))
         {
             fault.assertFoundBy(fault.compileJava(Files.createTempDirectory(folder, "planted")));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "typescript", "javascript" })
+    void shouldFindEachFaultInABundle(final String sdk, @TempDir final Path folder) throws IOException
+    {
+        MusterProcess.assumeInstalled("npm");
+        final Path esbuild = PlantedFault.installBundler(folder);
+        for (final PlantedFault fault : PlantedFault.of(sdk))
+        {
+            fault.assertFoundBy(fault.bundle(Files.createTempDirectory(folder, "planted"), esbuild));
         }
     }
 

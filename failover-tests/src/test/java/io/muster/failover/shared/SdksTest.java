@@ -2,7 +2,6 @@ package io.muster.failover.shared;
 
 import io.muster.build.docs.PageSample;
 import io.muster.failover.MusterProcess;
-import io.muster.failover.conversation.PlantedFault;
 import io.muster.failover.conversation.RunnerReport;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.sdk.Driver;
@@ -107,20 +106,6 @@ public class SdksTest
         final String driver = folder.resolve("dotnet/Muster.Driver.dll").toString();
 
         RunnerReport.of(List.of("dotnet", driver, "--conversations")).assertAllPassed();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = { "typescript", "javascript" })
-    void shouldFindEachPlantedFault(final String sdk) throws IOException
-    {
-        MusterProcess.assumeInstalled("npm");
-        assertTrue(sdks.isBuilt("npm"));
-        final Path esbuild = folder.resolve("npm-sdk/typescript/node_modules/.bin/esbuild");
-
-        for (final PlantedFault fault : PlantedFault.of(sdk))
-        {
-            fault.assertFoundBy(fault.bundle(Files.createTempDirectory(folder, "planted"), esbuild));
-        }
     }
 
     @TestFactory

@@ -5,6 +5,9 @@ import org.junit.jupiter.api.Test;
 
 import java.util.stream.LongStream;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
 /** Simulates the fixed seeds of matchmaking for which the gate has no time. */
 @Tag("simulation")
 class MatchSimulationIT
@@ -16,5 +19,19 @@ class MatchSimulationIT
     {
         LongStream.rangeClosed(MatchSimulationTest.SEEDS + 1, LAST_SEED)
             .forEach(MatchSimulationTest::assertSeatsPlayers);
+    }
+
+    @Test
+    void shouldGiveTheSameResultForTheSameSeed()
+    {
+        final long hash = hashOf(3);
+
+        assertEquals(hash, hashOf(3));
+        assertNotEquals(hash, hashOf(4));
+    }
+
+    private static long hashOf(final long seed)
+    {
+        return SimulationTest.run(SimulationFocus.MATCH, seed, SimulationFocus.MATCH.steps()).hash();
     }
 }

@@ -5,8 +5,6 @@ import org.junit.jupiter.api.Test;
 
 import java.util.stream.LongStream;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Simulates fixed seeds in which players mostly submit tickets. {@link MatchSimulationIT} runs more. */
@@ -30,20 +28,5 @@ class MatchSimulationTest
     static void assertSeatsPlayers(final long seed)
     {
         assertTrue(run(seed).counters().matchedSeats() > 0, "seed " + seed + " seated nobody");
-    }
-
-    @Test
-    void shouldGiveTheSameResultForTheSameSeed()
-    {
-        final long hash = hashOf(3);
-
-        assertEquals(hash, hashOf(3));
-        assertNotEquals(hash, hashOf(4));
-    }
-
-    private static long hashOf(final long seed)
-    {
-        final int steps = SimulationFocus.MATCH.steps() / (Boolean.getBoolean("broad") ? 1 : 4);
-        return SimulationTest.run(SimulationFocus.MATCH, seed, steps).hash();
     }
 }

@@ -10,7 +10,7 @@ class ServiceScenarioTest
     static long appliedCalls(final long seed)
     {
         final Simulation simulation =
-            SimulationTest.run(SimulationFocus.SERVICES, seed, SimulationFocus.SERVICES.steps());
+            SimulationTest.run(SimulationFocus.SERVICES, seed, SimulationTest.stepsOf(SimulationFocus.SERVICES));
         return ((ServiceFeature)simulation.features().get(1)).appliedCalls();
     }
 

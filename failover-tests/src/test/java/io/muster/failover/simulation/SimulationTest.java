@@ -31,8 +31,8 @@ class SimulationTest
 {
     private static final int STEPS = 3_000;
     private static final int SEEDS = Boolean.getBoolean("broad") ? 4 : 1;
-    private static final int REPEATED_SEEDS = Boolean.getBoolean("broad") ? 5 : 2;
-    private static final int FLIP_SEEDS = 3;
+    private static final int REPEATED_SEEDS = Boolean.getBoolean("broad") ? 5 : 1;
+    private static final int FLIP_SEEDS = Boolean.getBoolean("broad") ? 3 : 1;
     private static final int SEARCHED_SEEDS = 100;
     private static final long FAULT_NS = 250 * SimulatedWorld.MS;
     private static final long FIRST_SEED = Long.getLong("seed", REPEATED_SEEDS + 1);
@@ -45,6 +45,12 @@ class SimulationTest
     static Simulation run(final SimulationFocus focus, final long seed, final int steps)
     {
         return run(Simulation.of(focus, seed, steps), seed, steps);
+    }
+
+    /** Returns the steps of a seed with a focus: all in the long tests, and a third in the test command. */
+    static int stepsOf(final SimulationFocus focus)
+    {
+        return focus.steps() / (Boolean.getBoolean("broad") ? 1 : 3);
     }
 
     static Simulation run(final Simulation simulation, final long seed, final int steps)

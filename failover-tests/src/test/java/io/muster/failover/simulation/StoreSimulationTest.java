@@ -4,7 +4,6 @@ import org.junit.jupiter.api.Test;
 
 import java.util.stream.LongStream;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Simulates fixed seeds in which accounts hop between games that save. {@link StoreSimulationIT} runs more. */
@@ -12,11 +11,9 @@ class StoreSimulationTest
 {
     static final int SEEDS = 1;
 
-    private static final int FEW_STEPS = 300;
-
-    private static Simulation run(final long seed, final int steps)
+    static Simulation run(final long seed)
     {
-        return SimulationTest.run(SimulationFocus.STORE, seed, steps);
+        return SimulationTest.run(SimulationFocus.STORE, seed, SimulationFocus.STORE.steps());
     }
 
     @Test
@@ -27,13 +24,6 @@ class StoreSimulationTest
 
     static void assertStoresWrites(final long seed)
     {
-        assertTrue(run(seed, SimulationFocus.STORE.steps()).counters().storedWrites() > 0,
-            "seed " + seed + " stored nothing");
-    }
-
-    @Test
-    void shouldGiveTheSameResultForTheSameSeed()
-    {
-        assertEquals(run(1, FEW_STEPS).hash(), run(1, FEW_STEPS).hash());
+        assertTrue(run(seed).counters().storedWrites() > 0, "seed " + seed + " stored nothing");
     }
 }

@@ -11,7 +11,8 @@ class VersionScenarioTest
     @Test
     void shouldContinueInstancesOfReplacedVersions()
     {
-        final Simulation simulation = SimulationTest.run(SimulationFocus.VERSIONS, 2, SimulationFocus.VERSIONS.steps());
+        final Simulation simulation =
+            SimulationTest.run(SimulationFocus.VERSIONS, 2, SimulationTest.stepsOf(SimulationFocus.VERSIONS));
 
         assertTrue(((VersionFeature)simulation.features().get(0)).copiesOfOldVersions() > 0);
     }

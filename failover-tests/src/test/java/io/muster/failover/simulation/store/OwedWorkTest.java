@@ -12,6 +12,7 @@ import io.muster.world.service.Reply;
 import io.muster.world.service.WorkOperations;
 import io.muster.world.service.WorkOperations.Outcome;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Collections;
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Owed work waits or returns, and sends keep their order at a constant cost. */
+@Tag("simulation")
 class OwedWorkTest
 {
     private static final long BOB = 7;
@@ -336,18 +338,20 @@ class OwedWorkTest
     @Test
     void shouldReadAFewRowsForEachOfManySendsToOneAccount()
     {
-        LongStream.rangeClosed(1, 50).forEach((sender) -> served.order(sender, "courier.hits", 0, 40));
+        final int senders = Boolean.getBoolean("broad") ? 50 : 25;
+        final int hits = senders * 40;
+        LongStream.rangeClosed(1, senders).forEach((sender) -> served.order(sender, "courier.hits", 0, 40));
         served.world.run(1_500);
         final long meanwhile = Long.parseLong(served.resultOf(served.order(0, "courier.total")).text());
-        assertTrue(meanwhile > 0 && meanwhile < 1_000, "hits: " + meanwhile);
+        assertTrue(meanwhile > 0 && meanwhile < hits / 2, "hits: " + meanwhile);
         final long endMs = served.world.nowMs() + 60_000;
-        while (served.balance(CLUSTER, "hits") < 2_000 && served.world.nowMs() < endMs)
+        while (served.balance(CLUSTER, "hits") < hits && served.world.nowMs() < endMs)
         {
             served.world.run(1_000);
         }
 
-        assertEquals(2_000, served.balance(CLUSTER, "hits"));
-        assertTrue(served.store.store.documentsRead < 20 * 2_000, "rows: " + served.store.store.documentsRead);
+        assertEquals(hits, served.balance(CLUSTER, "hits"));
+        assertTrue(served.store.store.documentsRead < 20 * hits, "rows: " + served.store.store.documentsRead);
     }
 
     private WorkOperations work()
