@@ -44,8 +44,13 @@ namespace Muster
                         outages.IsGameNodeSilent || outages.IsGamePaused || outages.IsStoreAway || outages.IsWorldAway;
                     loop.Post(() => OutagesChanged?.Invoke(outages));
                 }
+                if (message is Protocol.TransferFailed failed)
+                {
+                    var refusal = new RefusalException(failed.Code, failed.Text);
+                    loop.Post(() => TravelFailed?.Invoke(refusal, failed.UserId));
+                }
             };
-            Rooms = new Rooms(_session, () => _seat);
+            Rooms = new Rooms(_session, () => _seat, refusal => loop.Post(() => TravelFailed?.Invoke(refusal, 0)));
             Tickets = new Tickets(_session, () => _seat);
             Party = new Party(_session, () => _seat, Tickets);
             (Account, Profiles, Store) = (new Account(_session), new Profiles(_session), new Store(_session));
@@ -65,6 +70,12 @@ namespace Muster
 
         /// <summary>Raised if no seat follows the reason Transferred: both games are gone, or the user is.</summary>
         public event Action<SeatClosed>? TransferFailed;
+
+        /// <summary>
+        /// Raised if the player does not get a seat that a game, a service, a match or its party has asked for. It
+        /// keeps its room, or returns there. The number is the user of the member that is the cause, or 0.
+        /// </summary>
+        public event Action<RefusalException, long>? TravelFailed;
 
         public event Action<Outages>? OutagesChanged;
 

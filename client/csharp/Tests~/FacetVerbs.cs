@@ -22,6 +22,9 @@ namespace Muster.Driver
         private GuildAction? _action;
         private int? _invitations;
         private bool _isProposed;
+        private long? _followed;
+        private long? _matched;
+        private object[]? _failure;
 
         private async Task<object> RoundAsync()
         {
@@ -44,6 +47,11 @@ namespace Muster.Driver
                 "rooms.joinOrCreate" => await TakeAsync(_client.Rooms.JoinOrCreateAsync(Game)),
                 "rooms.spectate" => await TakeAsync(_client.Rooms.SpectateAsync(Game, a)),
                 "rooms.travel" => await TakeAsync(_client.Rooms.EnterAsync(Game, Number(a))),
+                "rooms.follow" => Done(() => _client.Rooms.Follow(Game, room => _followed = room.Id)),
+                "rooms.followed" => _followed,
+                "rooms.game" => _client.Rooms.GameName,
+                "rooms.square" => await DoneAsync(_client.Rooms.EnterAsync(Muster.Game.OfBytes("square"), a)),
+                "rooms.failure" => _failure,
                 "rooms.watch" => Done(() => _watch = _client.Rooms.Watch(Game.Name)),
                 "types.hash" => Shape.HashOf(a),
                 "types.misfit" => ShapeWith(a).Mismatch(ShapeWith(b), "")?.Split(' ')[0],
@@ -133,6 +141,10 @@ namespace Muster.Driver
                 "party.joinCode" => await TakeAsync(party.Rooms.JoinAsync(Game, a)),
                 "party.joinAny" => await TakeAsync(
                     party.Rooms.JoinAnyAsync(Game, new RoomFilter().WithRange("id", Number(a), Number(a)))),
+                "party.enter" => await TakeAsync(party.Rooms.EnterAsync(Game, a)),
+                "party.travel" => await TakeAsync(party.Rooms.EnterAsync(Game, Number(a))),
+                "party.follow" => await DoneAsync(party.FollowAsync()),
+                "party.joinData" => await DoneAsync(party.SetJoinDataAsync(Utf8(a))),
                 "party.prepare" =>
                     Done(() => party.PrepareTicket(new TicketOptions { Numbers = { ["skill"] = Number(a) } })),
                 "party.cancel" => await DoneAsync(party.CancelTicketAsync()),

@@ -153,6 +153,7 @@ namespace Muster.Driver
             "queue" => Done(() => Queue(a)),
             "cancel" => Done(_client.Tickets.Cancel),
             "ticket" => _ticket,
+            "matched" => _matched,
 
             "friends" => FriendsIn(await _client.Friends.ListAsync()),
             "befriend" => FriendsIn(await _client.Friends.ChangeAsync(FriendAction.Request, Number(a))),
@@ -281,6 +282,7 @@ namespace Muster.Driver
             _client.StateChanged += (state, cause) => _ended = state == ConnectionState.Closed ? cause?.Code : null;
             _client.StateChanged += (state, _) => _wasDisconnected |= state == ConnectionState.Reconnecting;
             _client.Outdated += _outdated.Add;
+            _client.TravelFailed += (refusal, userId) => _failure = new object[] { refusal.Code, userId };
             _client.Tickets.StatusChanged += status => _ticket = status.State;
             _client.Tickets.Ended += refusal => _ticket = refusal.Code;
             await _client.LoggedIn;
@@ -337,7 +339,19 @@ namespace Muster.Driver
         {
             var options = new TicketOptions();
             options.Blocked.AddRange(Enumerable.Range(10, 30).Select(i => $"00000000-0000-0000-0000-0000000000{i}"));
-            _ = _client.Tickets.MatchAsync(Game, options, queue);
+            _ = NoteMatchAsync(_client.Tickets.MatchAsync(Game, options, queue));
+        }
+
+        private async Task NoteMatchAsync(Task<Room<Tavern.State>> match)
+        {
+            try
+            {
+                _matched = (await match).Id;
+            }
+            catch (RefusalException refusal)
+            {
+                _ticket = refusal.Code;
+            }
         }
 
         private async Task<object?> ListenAsync(string id)

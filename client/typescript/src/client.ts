@@ -1,10 +1,10 @@
 import { Account, Profiles } from './account.js';
 import { prepareStorage } from './browser-storage.js';
 import { Chat } from './chat.js';
-import type { Reply, Values } from './codec.js';
+import type { Message, Reply, Values } from './codec.js';
 import type { SessionNode } from './connection.js';
 import { Emitter } from './emitter.js';
-import { Entries, targetOf, type AskForSeat, type JoinOptions, type JoinTarget } from './entries.js';
+import { Entries, targetOf, travelOf, type AskForSeat, type JoinOptions, type JoinTarget } from './entries.js';
 import { Friends } from './friends.js';
 import { LAYOUTS, type Messages, type PlainReplies } from './generated/protocol.js';
 import { Guild } from './guild.js';
@@ -59,6 +59,12 @@ export interface ClientEvents {
 
     /** A room has closed with TRANSFERRED, and no room follows: both games are gone, or the user is. */
     transferFailed: [closing: Closing];
+
+    /**
+     * The player does not get a seat that a game, a service, a match or its party has asked for. It keeps its room, or
+     * returns there. `userId` is the member that is the cause, or '0'.
+     */
+    travelFailed: [refusal: Refusal, userId: string];
 
     /** The client cannot read a version of a game. With a listener, `room(game)` keeps a seat that does not fit. */
     outdated: [outdated: Outdated];
@@ -127,8 +133,8 @@ export class Client extends Entries {
         const versions = new Versions(session, games, outdated => events.emit('outdated', outdated));
         const rooms: { latest?: Room } = {};
         const ask: AskForSeat = async (game, name, values) => {
-            await versions.attempt(game, () => session.request(name, values));
-            return roomOf(session, rooms.latest, game);
+            const granted: Message = await versions.attempt(game, () => session.request(name, values));
+            return roomOf(session, rooms.latest, (granted as Messages['SeatGranted']).instanceId, game);
         };
         super(ask, false);
         this.#session = session;
@@ -139,6 +145,7 @@ export class Client extends Entries {
         session.on('seat', seat => this.#events.emit('room', rooms.latest = new Room(session, seat)));
         session.on('connection', (state, cause) => this.#events.emit('connection', state, cause));
         session.on('transferFailed', closed => events.emit('transferFailed', closed));
+        session.on('TransferFailed', it => events.emit('travelFailed', new Refusal(it.code, it.text), it.userId));
         let hasOutages = false;
         session.on('Outages', outages => {
             hasOutages = Object.values(outages).includes(true);
@@ -203,11 +210,36 @@ export class Client extends Entries {
         return this.#session.connection.serverMs;
     }
 
+    /** The name of the game in which the player has a seat; undefined without a seat, and during a transfer. */
+    get game(): string | undefined {
+        return this.#session.seat?.gameType;
+    }
+
+    /**
+     * Passes each room of a game to a listener: the present one, as after a reload, and each later one, whoever has
+     * asked for it. Types that do not fit are handled as by `room`, and raise `travelFailed`. Returns the function that
+     * stops following.
+     */
+    follow<S = undefined, I = object, E = object>(game: Game<S, I, E>, listener: (room: Room<S, I, E>) => void):
+        () => void {
+        let [last, isOn]: [unknown, boolean] = [undefined, true];
+        // A Welcome may bring the seat, and no request may be sent in the middle of that message.
+        const take = (): void => void Promise.resolve().then(() => this.room(game)).then(
+            room => isOn && room && room !== last && listener(last = room),
+            (it: Refusal) => isOn && it.code === 'TYPES_MISMATCH' && this.#events.emit('travelFailed', it, '0'));
+        const stop = this.on('room', room => room.game === nameOf(game) && take());
+        take();
+        return () => {
+            isOn = false;
+            stop();
+        };
+    }
+
     /** Returns the room of a game in which the player has a seat, as after a reload; or undefined. */
     async room<S = undefined, I = object, E = object>(game: Game<S, I, E>): Promise<Room<S, I, E> | undefined> {
         const room = this.#session.seat?.gameType === nameOf(game) ? this.#rooms.latest : undefined;
         this.#versions.announce(game);
-        return room && roomOf(this.#session, room, game, async reason => {
+        return room && roomOf(this.#session, room, room.id, game, async reason => {
             if (!this.#versions.isChecked || !this.#events.has('outdated')) {
                 return false;
             }
@@ -240,10 +272,10 @@ export class Client extends Entries {
     /** Enters an area, or travels to a room by its id. A player that has a seat is transferred, if its game agrees. */
     enter<S = undefined, I = object, E = object>(
         game: Game<S, I, E>, target: ({ area: string } | { id: string }) & JoinOptions): Promise<Room<S, I, E>> {
-        return this.ask(game, 'Travel', { ...target, instanceId: 'id' in target ? target.id : undefined });
+        return this.ask(game, 'Travel', travelOf(target));
     }
 
-    /** Submits a ticket, and returns the room of its match. */
+    /** Submits a ticket, and returns the room of its match. Rejects with ALREADY_SEATED if another seat ends it. */
     async match<S = undefined, I = object, E = object>(game: Game<S, I, E>, options: MatchOptions):
         Promise<Room<S, I, E>> {
         const { queue, signal, onStatus } = options;
@@ -252,11 +284,11 @@ export class Client extends Entries {
         const cancel = (): void => this.tickets.cancel();
         const stop = this.tickets.on('status', status => onStatus?.(status));
         signal?.addEventListener('abort', cancel);
-        await seated.finally(() => {
+        const id = await seated.finally(() => {
             stop();
             signal?.removeEventListener('abort', cancel);
         });
-        return roomOf(this.#session, this.#rooms.latest, game);
+        return roomOf(this.#session, this.#rooms.latest, id, game);
     }
 
     /** Sends a plain message of docs/reference/protocol.md by its retry rule, and returns its reply. */
@@ -286,10 +318,10 @@ export class Client extends Entries {
     }
 }
 
-/** A seat that the client cannot use is given up, unless `keeps` decides otherwise. */
-async function roomOf<S, I, E>(session: Session, room: Room | undefined, game: Game<S, I, E>,
+/** Returns a room, if it has the id. A seat that the client cannot use is given up, unless `keeps` says otherwise. */
+async function roomOf<S, I, E>(session: Session, room: Room | undefined, id: string, game: Game<S, I, E>,
     keeps?: (reason: string) => Promise<boolean>): Promise<Room<S, I, E>> {
-    if (!room) {
+    if (room?.id !== id) {
         throw new Refusal('NOT_SEATED');
     }
     return room.as(game).catch(async (refusal: Refusal) => {

@@ -34,6 +34,9 @@ export interface CreateOptions extends RoomOptions {
 /** A room by its id or by its code. */
 export type JoinTarget = ({ id: string } | { code: string }) & JoinOptions;
 
+/** An area by its name, or a room by its id. */
+export type TravelTarget = ({ area: string } | { id: string }) & JoinOptions;
+
 /** Sends a request whose reply is a seat, and returns the room of that seat. */
 export type AskForSeat = <N extends RequestFor<'SeatGranted'>, S, I, E>(
     game: Game<S, I, E>, name: N, values: Values<N>) => Promise<Room<S, I, E>>;
@@ -76,12 +79,21 @@ export class Entries {
 
 /** The leader's requests for a whole party. All members get a seat, or none does; the others by the event `room`. */
 export class PartyEntries extends Entries {
+    /** Takes the party to an area, or to a room by its id. */
+    enter<S = undefined, I = object, E = object>(game: Game<S, I, E>, target: TravelTarget): Promise<Room<S, I, E>> {
+        return this.ask(game, 'TravelWithParty', travelOf(target));
+    }
+
     /** Joins the oldest open room that has seats for all, and meets a filter. */
     joinAny<S = undefined, I = object, E = object>(game: Game<S, I, E>, filter: RoomFilter & JoinOptions = {}):
         Promise<Room<S, I, E>> {
         return retrying(() => this.ask(game, 'JoinRoomByFilter',
             { gameType: nameOf(game), conditions: conditionsOf(filter), joinData: filter.joinData }));
     }
+}
+
+export function travelOf(target: TravelTarget): Values<'Travel'> {
+    return { ...target, instanceId: 'id' in target ? target.id : undefined };
 }
 
 export function targetOf(target: JoinTarget): Values<'JoinRoom'> {

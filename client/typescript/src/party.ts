@@ -1,6 +1,6 @@
 import type { Bytes, Message } from './codec.js';
 import { Emitter } from './emitter.js';
-import { codeOf, PartyEntries, type AskForSeat } from './entries.js';
+import { codeOf, PartyEntries, type AskForSeat, type JoinOptions } from './entries.js';
 import type { Messages, PartyAction, PartyChange, RefusalCode } from './generated/protocol.js';
 import type { Session } from './session.js';
 import { encodeAttributes, type TicketAttributes, type Tickets } from './tickets.js';
@@ -110,6 +110,16 @@ export class Party extends Emitter<{
     /** Sets up to 256 bytes that all members see. */
     async share(shared: Bytes): Promise<void> {
         await this.#session.request('ShareWithParty', { shared });
+    }
+
+    /** Sets this member's join data for the rooms of the party, in place of the leader's, until it leaves. */
+    async setJoinData(joinData: Bytes): Promise<void> {
+        await this.#session.request('SetPartyJoinData', { joinData });
+    }
+
+    /** Travels to the leader, or else to another member. The seat arrives by `Client.follow` and the event `room`. */
+    async follow(options: JoinOptions = {}): Promise<void> {
+        await this.#session.request('FollowParty', options);
     }
 
     /** Sets what this member brings to the next ticket of the party. */

@@ -39,6 +39,9 @@ export class Seat extends Emitter<{
     readonly seatsMax: number;
     code: string;
 
+    /** True for a seat in an area, from which the player may wait for a match. */
+    readonly keepsTicket: boolean;
+
     /** The unacknowledged inputs. */
     inputs: Input[] = [];
     inputSeq = 0;
@@ -75,6 +78,7 @@ export class Seat extends Emitter<{
         this.gameType = grant.gameType;
         this.index = grant.seat;
         this.seatsMax = grant.seatsMax;
+        this.keepsTicket = grant.keepsTicket;
         this.code = 'code' in grant ? grant.code : '';
     }
 

@@ -6,9 +6,10 @@ import { Emitter } from './emitter.js';
 import type { Messages } from './generated/protocol.js';
 import { randomId } from './login.js';
 import { Deferred, Refusal, type Code } from './refusal.js';
+import type { Seat } from './seat.js';
 import type { Session } from './session.js';
 import { packUuids } from './uuids.js';
-import type { AnyGame, Versions } from './versions.js';
+import { nameOf, type AnyGame, type Versions } from './versions.js';
 
 const ATTRIBUTE_BYTES_MAX = 896;
 
@@ -29,7 +30,7 @@ export type TicketStatus =
 
 interface Ticket {
     values: Values<'SubmitTicket'> & { eventSeq: number };
-    outcome: Deferred<void>;
+    outcome: Deferred<string>;
 
     /** Unknown for the ticket of a party, and for a restored one. */
     game?: AnyGame;
@@ -42,6 +43,9 @@ interface Ticket {
     mayHaveMissedEnd?: boolean;
     proposedMatchId?: string;
     answer?: boolean;
+
+    /** The instance of the last MatchFound. */
+    matchedId?: string;
 
     /** Of the refusal that precedes the end. */
     detail?: string;
@@ -88,15 +92,13 @@ export class Tickets extends Emitter<{
         session.on('Resync', () => this.#ticket && Object.assign(this.#ticket, { mayHaveMissedEnd: true }));
         session.on('TicketRestored', restored => this.#ticket || this.#open(restored));
         session.on('TicketStatus', status => this.#onStatus(status));
-        session.on('MatchFound', match => this.emit('found', match));
+        session.on('MatchFound', match => {
+            Object.assign(this.#ticket ?? {}, { matchedId: match.instanceId });
+            this.emit('found', match);
+        });
         session.on('TicketEnded', ended => this.#isAfterTicket(ended.eventSeq) && this.#onEnded(ended));
         session.on('userGone', ({ code, message }) => this.#end(code, message));
-        session.on('seat', () => {
-            if (this.#isAfterTicket(session.eventSeq)) {
-                this.#ticket?.outcome.resolve();
-                this.#ticket = undefined;
-            }
-        });
+        session.on('seat', seat => seat.keepsTicket || this.#isAfterTicket(session.eventSeq) && this.#onSeat(seat));
     }
 
     /** The queues of the open ticket; empty if there is none. */
@@ -122,9 +124,9 @@ export class Tickets extends Emitter<{
         }
     }
 
-    /** Resolves when the player has a seat. @internal */
+    /** Resolves with the instance of the match, when the player has its seat there. @internal */
     submit(queues: string[], attributes: Uint8Array, game?: AnyGame, party: string[] = [], ticketId = randomId()):
-        Promise<void> {
+        Promise<string> {
         if (this.#session.state === 'closed' || this.#ticket) {
             throw new Refusal(this.#ticket ? 'TICKET_OPEN' : 'NOT_LOGGED_IN');
         }
@@ -144,8 +146,8 @@ export class Tickets extends Emitter<{
         }
     }
 
-    #open(values: Ticket['values'], game?: AnyGame): Promise<void> {
-        const outcome = new Deferred<void>();
+    #open(values: Ticket['values'], game?: AnyGame): Promise<string> {
+        const outcome = new Deferred<string>();
         this.#hold({ values: { ...values }, outcome, game, attempts: 1 }, game ? this.versions.check(game) : undefined);
         return outcome.promise;
     }
@@ -169,6 +171,17 @@ export class Tickets extends Emitter<{
                 this.versions.recover(game, new Refusal(code, text), attempts));
         } else {
             this.#end(code, text || detail);
+        }
+    }
+
+    /** The seat ends the ticket, also if it is not that of the match. After a Resync, MatchFound may be lost. */
+    #onSeat({ instanceId, gameType }: Seat): void {
+        const { outcome, matchedId, mayHaveMissedEnd, game = '' } = this.#ticket as Ticket;
+        this.#ticket = undefined;
+        if (instanceId === matchedId || mayHaveMissedEnd && gameType === nameOf(game)) {
+            outcome.resolve(instanceId);
+        } else {
+            outcome.reject(new Refusal('ALREADY_SEATED'));
         }
     }
 

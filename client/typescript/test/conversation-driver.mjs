@@ -28,6 +28,7 @@ function newVerbs() {
             state === 'closed' ? ['ended', cause.code] : cause.code === 'CONNECTIONS_FULL' ? 'full' : 'lost'));
         client.on('room', seated => seated.as(GAME).then(take));
         client.on('transferFailed', ({ reason }) => see('seat closed', reason));
+        client.on('travelFailed', ({ code }, userId) => see('seat failed', code, userId));
         client.on('outdated', ({ version }) => see('outdated', version));
         client.tickets.on('status', ({ state }) => state === 'REFUSED' || see('ticket', state));
         client.tickets.on('ended', ({ code }) => see('ticket ended', code));

@@ -15,7 +15,7 @@ function newVerbs() {
     let watch, isOnline, isSeated, isInTransfer;
 
     /** @param {import('../plain/messages.js').PlainMessage} message */
-    function listen({ message, code, reason, instanceId, key, payload, state }) {
+    function listen({ message, code, reason, instanceId, key, payload, state, userId }) {
         // A page gets no SeatClosed at its end or after a Resync, and reads `seat` instead.
         if (isSeated && (!player.seat || message === 'SeatGranted')) {
             isSeated = false;
@@ -34,6 +34,7 @@ function newVerbs() {
                 isSeated = true;
                 isInTransfer = false;
                 return see('seat taken', instanceId);
+            case 'TransferFailed': return see('seat failed', code, userId);
             case 'Output': return see('seat output', textOf(payload));
             case 'State': return see('seat state', key, textOf(payload));
             case 'TicketStatus': return state === 'REFUSED' || see('ticket', state);

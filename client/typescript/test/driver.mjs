@@ -37,6 +37,7 @@ class Player {
     #watch;
     #closed;
     #ticket;
+    #matched;
     #wasDisconnected = false;
     #events = [];
     #changes = [];
@@ -196,12 +197,13 @@ class Player {
     partyQueue = queue => this.#client.party.submitTicket(queue);
     cancel = () => this.#client.tickets.cancel();
     ticket = () => this.#ticket;
+    matched = () => this.#matched;
 
     /** So many UUIDs fit a ticket only if they are packed. */
     queue(queue) {
         const blocked = Array.from({ length: 30 }, (_, i) => `00000000-0000-0000-0000-0000000000${10 + i}`);
         this.#client.match(tavern, { queue, blocked, onStatus: ({ state }) => this.#ticket = state })
-            .catch(error => this.#ticket = error.code ?? error);
+            .then(room => this.#matched = room.id, error => this.#ticket = error.code ?? error);
     }
 
     friends = async () => (await this.#client.friends.list()).friends;

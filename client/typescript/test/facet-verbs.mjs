@@ -21,12 +21,18 @@ async function request(client, message, shown) {
 export function facetVerbs(client, take) {
     const { chat, friends, guild, leaderboards, party, tickets } = client;
     const seen = { texts: [], toasts: [] };
+    client.on('travelFailed', ({ code }, userId) => seen.failure = [code, userId]);
     const bar = client.services.of(Bar);
     return {
         request: (a, b) => request(client, a, b),
         'rooms.joinOrCreate': () => take(client.joinOrCreate(tavern)),
         'rooms.spectate': a => take(client.spectate(tavern, { code: a })),
         'rooms.travel': a => take(client.enter(tavern, { id: a })),
+        'rooms.follow': () => void client.follow(tavern, room => seen.followed = room.state.guests && room.id),
+        'rooms.followed': () => seen.followed,
+        'rooms.game': () => client.game,
+        'rooms.square': async a => void await client.enter('square', { area: a }),
+        'rooms.failure': () => seen.failure,
         'rooms.watch': () => void (seen.watch = client.rooms(tavern).watch()),
         'rooms.has': a => seen.watch.rooms.some(it => it.id === a),
         'rooms.unwatch': () => seen.watch.close(),
@@ -87,6 +93,10 @@ export function facetVerbs(client, take) {
         'party.joinId': a => take(party.rooms.join(tavern, { id: a })),
         'party.joinCode': a => take(party.rooms.join(tavern, { code: a })),
         'party.joinAny': a => take(party.rooms.joinAny(tavern, { attributes: { id: Number(a) } })),
+        'party.enter': a => take(party.rooms.enter(tavern, { area: a })),
+        'party.travel': a => take(party.rooms.enter(tavern, { id: a })),
+        'party.follow': () => party.follow(),
+        'party.joinData': a => party.setJoinData(a),
         'party.prepare': a => party.prepareTicket({ attributes: { skill: Number(a) } }),
         'party.cancel': () => party.cancelTicket(),
 

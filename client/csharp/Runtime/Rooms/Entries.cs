@@ -52,8 +52,9 @@ namespace Muster
         private protected async Task<Room<TState>> AskAsync<TState>(Game<TState> game, IRequest<SeatGranted> request)
             where TState : class
         {
-            await Session.Versions.AttemptAsync(Session.Versions.Use(game), _ => Session.RequestAsync(request));
-            return await NewSeat.TakeAsync(Latest, game);
+            SeatGranted seat =
+                await Session.Versions.AttemptAsync(Session.Versions.Use(game), _ => Session.RequestAsync(request));
+            return await NewSeat.TakeAsync(Latest?.RoomId == seat.InstanceId ? Latest : null, game);
         }
 
         /// <summary>Asks again if the master has chosen a room that has closed before its game could answer.</summary>

@@ -9,9 +9,21 @@ namespace Muster
     /// <summary>Finds and enters rooms and areas. docs/games/rooms.md and docs/games/rooms.md have the rules.</summary>
     public sealed class Rooms : Entries
     {
-        internal Rooms(Session session, Func<NewSeat?> latest) : base(session, latest, false)
-        {
-        }
+        private readonly Action<RefusalException> _onMismatch;
+
+        internal Rooms(Session session, Func<NewSeat?> latest, Action<RefusalException> onMismatch)
+            : base(session, latest, false) => _onMismatch = onMismatch;
+
+        /// <summary>The game in which the player has a seat; null without a seat, and during a transfer.</summary>
+        public string? GameName => Session.Seat?.Grant.GameType;
+
+        /// <summary>
+        /// Passes each room of a game to a listener: the present one, as after a restart, and each later one, whoever
+        /// has asked for it. Types that do not fit are handled as by <see cref="CurrentAsync"/>, and raise
+        /// <see cref="MusterClient.TravelFailed"/>. Dispose of the result to stop following.
+        /// </summary>
+        public IDisposable Follow<TState>(Game<TState> game, Action<Room<TState>> listener) where TState : class =>
+            new RoomFollower<TState>(Session, game.Name, () => CurrentAsync(game), listener, _onMismatch);
 
         /// <summary>Returns the room of a game in which the player has a seat, as after a restart; or null.</summary>
         public async Task<Room<TState>?> CurrentAsync<TState>(Game<TState> game) where TState : class

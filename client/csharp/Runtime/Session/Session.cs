@@ -364,8 +364,14 @@ namespace Muster
             Welcomed.Resolve(true);
         }
 
-        private static SeatGranted GrantOf(Welcome it) =>
-            new() { InstanceId = it.InstanceId, GameType = it.GameType, Seat = it.Seat, SeatsMax = it.SeatsMax };
+        private static SeatGranted GrantOf(Welcome it) => new()
+        {
+            InstanceId = it.InstanceId,
+            GameType = it.GameType,
+            Seat = it.Seat,
+            SeatsMax = it.SeatsMax,
+            KeepsTicket = it.KeepsTicket,
+        };
 
         private void Become(ConnectionState state, RefusalException? cause) =>
             StateChanged?.Invoke(State = state, cause);

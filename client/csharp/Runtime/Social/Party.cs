@@ -85,6 +85,14 @@ namespace Muster
         /// <summary>Sets up to 256 bytes that all members see.</summary>
         public Task ShareAsync(byte[] shared) => _session.RequestAsync(new ShareWithParty { Shared = shared });
 
+        /// <summary>Sets this member's join data for the rooms of the party, in place of the leader's.</summary>
+        public Task SetJoinDataAsync(byte[] joinData) =>
+            _session.RequestAsync(new SetPartyJoinData { JoinData = joinData });
+
+        /// <summary>Travels to the leader, or else to another member. The seat arrives by the event Seated.</summary>
+        public Task FollowAsync(byte[]? joinData = null) =>
+            _session.RequestAsync(new FollowParty { JoinData = joinData ?? Array.Empty<byte>() });
+
         /// <summary>Sets what this member brings to the next ticket of the party.</summary>
         public void PrepareTicket(TicketOptions options)
         {
@@ -141,6 +149,15 @@ namespace Muster
         internal PartyRooms(Session session, Func<NewSeat?> latest) : base(session, latest, true)
         {
         }
+
+        /// <summary>Takes the party to an area.</summary>
+        public Task<Room<TState>> EnterAsync<TState>(Game<TState> game, string area, byte[]? joinData = null)
+            where TState : class => AskAsync(game, new TravelWithParty { Area = area, JoinData = OrEmpty(joinData) });
+
+        /// <summary>Takes the party to a room, such as a layer of an area.</summary>
+        public Task<Room<TState>> EnterAsync<TState>(Game<TState> game, long roomId, byte[]? joinData = null)
+            where TState : class =>
+            AskAsync(game, new TravelWithParty { InstanceId = roomId, JoinData = OrEmpty(joinData) });
 
         /// <summary>Joins the oldest open room that has seats for all, and meets a filter.</summary>
         public Task<Room<TState>> JoinAnyAsync<TState>(

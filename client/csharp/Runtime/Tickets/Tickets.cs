@@ -22,14 +22,7 @@ namespace Muster
             session.Received += Receive;
             session.SecondPassed += Send;
             session.UserGone += refusal => End(refusal.Code, refusal.Message);
-            session.Seated += _ =>
-            {
-                if (session.EventSeq > _ticket?.Request.EventSeq)
-                {
-                    _ticket!.Outcome.Resolve(true);
-                    _ticket = null;
-                }
-            };
+            session.Seated += seat => OnSeat(seat.Grant);
         }
 
         /// <summary>Answer the state Proposed with <see cref="Answer"/>.</summary>
@@ -43,14 +36,17 @@ namespace Muster
         /// <summary>The queues of the open ticket; empty if there is none.</summary>
         public IReadOnlyList<string> Queues => _ticket?.Request.Queues.ConvertAll(it => it.Queue) ?? new List<string>();
 
-        /// <summary>Submits a ticket to one queue, or up to four, and returns the room of its match.</summary>
+        /// <summary>
+        /// Submits a ticket to one queue, or up to four, and returns the room of its match. Fails with AlreadySeated if
+        /// another seat ends the ticket.
+        /// </summary>
         public async Task<Room<TState>> MatchAsync<TState>(
             Game<TState> game, TicketOptions options, params string[] queues)
             where TState : class
         {
-            await Submit(
+            long roomId = await Submit(
                 queues, options.Encode(), Array.Empty<long>(), Login.RandomId(), _session.Versions.Use(game));
-            return await NewSeat.TakeAsync(_latest(), game);
+            return await NewSeat.TakeAsync(_latest()?.RoomId == roomId ? _latest() : null, game);
         }
 
         /// <summary>Ends the ticket, unless a match comes first.</summary>
@@ -87,7 +83,7 @@ namespace Muster
             }
         }
 
-        private Task<bool> Submit(
+        private Task<long> Submit(
             IEnumerable<string> queues, byte[] attributes, IEnumerable<long> party, long ticketId, string game)
         {
             if (_session.State == ConnectionState.Closed || _ticket != null)
@@ -115,10 +111,10 @@ namespace Muster
             Party = restored.Party.ConvertAll(it => new SubmitTicketPartyEntry { UserId = it.UserId }),
         });
 
-        private Task<bool> Open(string game, SubmitTicket request)
+        private Task<long> Open(string game, SubmitTicket request)
         {
             _ = request.Encode();
-            var ticket = new Ticket(request, new Deferred<bool>(_session.Loop)) { Game = game, Attempts = 1 };
+            var ticket = new Ticket(request, new Deferred<long>(_session.Loop)) { Game = game, Attempts = 1 };
             _ = HoldAsync(ticket, _session.Versions.CheckAsync(game));
             return ticket.Outcome.Task;
         }
@@ -177,10 +173,37 @@ namespace Muster
                 case TicketStatus status when status.TicketId == _ticket?.Request.TicketId:
                     OnStatus(status, _ticket);
                     break;
-                case MatchFound match: _session.Loop.Post(() => Found?.Invoke(match)); break;
+                case MatchFound match: OnFound(match); break;
                 case TicketEnded ended when ended.EventSeq > _ticket?.Request.EventSeq:
                     OnEnded(ended, _ticket!);
                     break;
+            }
+        }
+
+        private void OnFound(MatchFound match)
+        {
+            if (_ticket != null)
+            {
+                _ticket.MatchedId = match.InstanceId;
+            }
+            _session.Loop.Post(() => Found?.Invoke(match));
+        }
+
+        /// <summary>Another seat may end the ticket too. After a Resync, MatchFound may be lost.</summary>
+        private void OnSeat(SeatGranted seat)
+        {
+            if (_ticket is not Ticket ticket || seat.KeepsTicket || _session.EventSeq <= ticket.Request.EventSeq)
+            {
+                return;
+            }
+            _ticket = null;
+            if (seat.InstanceId == ticket.MatchedId || ticket.MayHaveMissedEnd && seat.GameType == ticket.Game)
+            {
+                ticket.Outcome.Resolve(seat.InstanceId);
+            }
+            else
+            {
+                ticket.Outcome.Reject(new RefusalException(RefusalCode.AlreadySeated));
             }
         }
 
@@ -240,11 +263,15 @@ namespace Muster
             /// <summary>Of the refusal that precedes the end.</summary>
             internal string Detail { get; set; } = "";
 
-            internal Ticket(SubmitTicket request, Deferred<bool> outcome) => (Request, Outcome) = (request, outcome);
+            internal Ticket(SubmitTicket request, Deferred<long> outcome) => (Request, Outcome) = (request, outcome);
 
             internal SubmitTicket Request { get; }
 
-            internal Deferred<bool> Outcome { get; }
+            /// <summary>Ends with the instance of the match, when the player has its seat there.</summary>
+            internal Deferred<long> Outcome { get; }
+
+            /// <summary>The instance of the last MatchFound.</summary>
+            internal long MatchedId { get; set; }
 
             /// <summary>Empty for the ticket of a party, and for a restored one.</summary>
             internal string Game { get; set; } = "";

@@ -79,6 +79,13 @@ public final class Tavern extends TypedGame<Tavern.Hall>
         state.guests.get(seat).x += change.asset().equals("boots") ? (int)change.delta() : 0;
     }
 
+    /** Declines a drunk player, which shows whose data the game has got. */
+    @Override
+    public boolean joinAttempt(final int seat, final Player player)
+    {
+        return !player.joinData().getStringWithoutLengthUtf8(0, player.joinData().capacity()).equals("drunk");
+    }
+
     @Override
     public void join(final int seat, final Player player)
     {

@@ -54,6 +54,11 @@ final class GuardedListener
         failures.run(() -> listener.onSeatClosed(player, requestSeq, instanceId, reason, text));
     }
 
+    void onTravelFailed(final Player player, final Refusal cause, final long userId)
+    {
+        failures.run(() -> listener.onTravelFailed(player, cause, userId));
+    }
+
     void onRequestRefused(final Player player, final long requestSeq, final RefusalCode code, final String sentence)
     {
         failures.run(() -> listener.onRequestRefused(player, requestSeq, new Refusal(code, sentence)));

@@ -93,6 +93,16 @@ public interface PlayerListener
     {
     }
 
+    /**
+     * The player does not get a seat that a game, a service, a match or its party has asked for. It keeps its seat, or
+     * returns to it with {@link #onSeatGranted}.
+     *
+     * @param userId the member that is the cause, or 0.
+     */
+    default void onTravelFailed(final Player player, final Refusal cause, final long userId)
+    {
+    }
+
     /** A create, join or leave was refused; nothing was changed. */
     default void onRequestRefused(final Player player, final long requestSeq, final Refusal cause)
     {

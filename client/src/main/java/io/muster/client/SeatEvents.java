@@ -2,10 +2,14 @@ package io.muster.client;
 
 import io.muster.client.state.Seat;
 import io.muster.codecs.AttachedDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
+import io.muster.codecs.TransferFailedDecoder;
 import io.muster.codecs.WelcomeDecoder;
+import io.muster.codecs.frame.RefusalSentences;
 
 /** Follows the seat that the master has given to a player, by the events of its mailbox and by each Welcome. */
 final class SeatEvents
@@ -81,7 +85,10 @@ final class SeatEvents
             seat.take(message.instanceId(), message.seat(), message.seatsMax(), client.nowNs());
             gameType = message.gameType();
             code = message.code() == SeatGrantedDecoder.codeNullValue() ? Keyword.NONE : message.code();
-            player.facets().onSeatGranted(message.eventSeq());
+            if (message.keepsTicketRaw() != BooleanType.TRUE.value())
+            {
+                player.facets().onSeatGranted(message.eventSeq());
+            }
             listener.onSeatGranted(player, requestSeq);
         }
     }
@@ -99,6 +106,16 @@ final class SeatEvents
             }
             listener.onSeatClosed(
                 player, isInherited ? 0 : message.requestSeq(), message.instanceId(), message.reason(), message.text());
+        }
+    }
+
+    void on(final TransferFailedDecoder message)
+    {
+        if (player.pending().acceptEvent(message.eventSeq()))
+        {
+            final RefusalCode cause = message.code();
+            final String sentence = message.textLength() == 0 ? RefusalSentences.of(cause) : message.text();
+            listener.onTravelFailed(player, new Refusal(cause, sentence), message.userId());
         }
     }
 

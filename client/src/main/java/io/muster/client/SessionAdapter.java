@@ -63,6 +63,7 @@ final class SessionAdapter
         handlers.onUserDescribed(this::on);
         handlers.onSeatGranted((it) -> player.seatEvents().on(it));
         handlers.onSeatClosed((it) -> player.seatEvents().on(it));
+        handlers.onTransferFailed((it) -> player.seatEvents().on(it));
         handlers.onOutput(player::onOutput);
         handlers.onState(player::onState);
         handlers.onOutages(this::on);

@@ -22,7 +22,7 @@ public interface Facet
     {
     }
 
-    /** The player has a new seat since this event. */
+    /** The player has a new seat since this event. A seat in an area that keeps a ticket does not count. */
     default void onSeatGranted(final long eventSeq)
     {
     }

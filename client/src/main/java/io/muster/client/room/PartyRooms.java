@@ -5,6 +5,9 @@ import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.RequestWriter;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.player.Messages.FollowParty;
+import io.muster.codecs.player.Messages.SetPartyJoinData;
+import io.muster.codecs.player.Messages.TravelWithParty;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
@@ -12,7 +15,7 @@ import org.agrona.ExpandableArrayBuffer;
  * <p>
  * Each method is a request like those of {@link PlayerRooms}. The leader's listener gets {@code onSeatGranted} or
  * {@code onRequestRefused}; the listeners of the other members get {@code onSeatGranted} with the request 0. The game
- * gets the leader's join data with each member.
+ * gets the leader's join data with each member that has not called {@link #setJoinData}.
  */
 public final class PartyRooms
 {
@@ -86,11 +89,43 @@ public final class PartyRooms
      */
     public long join(final RoomQuery filter, final byte[] joinData)
     {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        return channel.requestAnyInstance(buffer, filter.encodeJoin(buffer, checked(joinData)));
+    }
+
+    /** Takes the party to an area. @param joinData up to 256 bytes for the game. */
+    public long enter(final String area, final byte[] joinData)
+    {
+        return channel.request(new TravelWithParty().area(area).joinData(checked(joinData)));
+    }
+
+    /** Takes the party to a running instance, such as a layer. @param joinData up to 256 bytes for the game. */
+    public long travelTo(final long instanceId, final byte[] joinData)
+    {
+        return channel.request(new TravelWithParty().instanceId(instanceId).joinData(checked(joinData)));
+    }
+
+    /** Travels alone to the leader, or else to another member. Each member may call this method. */
+    public long follow(final byte[] joinData)
+    {
+        return channel.request(new FollowParty().joinData(checked(joinData)));
+    }
+
+    /**
+     * Sets this member's join data for the rooms of the party, in place of the leader's, until it leaves the party. The
+     * reply is {@code PartyListener.onApplied}.
+     */
+    public long setJoinData(final byte[] joinData)
+    {
+        return channel.request(new SetPartyJoinData().joinData(checked(joinData)));
+    }
+
+    private static byte[] checked(final byte[] joinData)
+    {
         if (joinData.length > RequestWriter.JOIN_BYTES_MAX)
         {
             throw new IllegalArgumentException("data of a player who joins has at most 256 bytes");
         }
-        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        return channel.requestAnyInstance(buffer, filter.encodeJoin(buffer, joinData));
+        return joinData;
     }
 }

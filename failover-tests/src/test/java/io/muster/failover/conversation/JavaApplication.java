@@ -230,6 +230,12 @@ final class JavaApplication implements PlayerListener
         onReply(requestSeq);
     }
 
+    @Override
+    public void onTravelFailed(final Player from, final Refusal cause, final long userId)
+    {
+        JavaResults.see("seat failed", cause.code(), userId);
+    }
+
     private void onReply(final long requestSeq)
     {
         if (requestSeq != 0)

@@ -43,7 +43,8 @@ class FrontNodesIT
         operator = new Operator(folder);
         jar = TavernJar.writeTo(folder);
         operator.run(Operator.upCommand(ports, Operator.PATIENT) + " --set session.datagrams=true" +
-            " --set mail.url=print --front --games " + folder.relativize(jar));
+            " --set mail.url=print --front --games " + folder.relativize(jar) + " --games " +
+            folder.relativize(TavernJar.writeSquareTo(folder)));
     }
 
     @AfterAll

@@ -45,7 +45,8 @@ class SdkScenariosIT
             assertTrue(sdks.isBuilt("npm") && sdks.isBuilt("dotnet"));
             // Three heartbeats are shorter than the pause of a scenario.
             operator.up(ports, Stream.concat(Operator.PATIENT.stream().filter((it) -> !it.contains("heartbeat")),
-                Stream.of("session.heartbeat=3s", "mail.url=print", "session.datagrams=true")).toList(), jar);
+                Stream.of("session.heartbeat=3s", "mail.url=print", "session.datagrams=true")).toList(), jar,
+                TavernJar.writeSquareTo(folder));
             drivers.addAll(sdks.drivers(operator.cluster()));
             drivers.add(sdks.mono("csmo", "tcp://" + operator.cluster().playerEndpoints().get(0)));
             drivers.add(sdks.mono("csmws", Sdks.webSocketUrl(operator.cluster())));

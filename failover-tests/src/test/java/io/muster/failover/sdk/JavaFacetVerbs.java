@@ -202,6 +202,10 @@ final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListe
             case "party.joinCode" -> owner.seat(party.rooms().joinByCode(a));
             case "party.joinAny" ->
                 owner.seat(party.rooms().join(RoomQuery.of(GAME).number("id", number(a), number(a))));
+            case "party.enter" -> owner.seat(party.rooms().enter(a, new byte[0]));
+            case "party.travel" -> owner.seat(party.rooms().travelTo(number(a), new byte[0]));
+            case "party.follow" -> owner.seat(party.rooms().follow(new byte[0]));
+            case "party.joinData" -> owner.reply(party.rooms().setJoinData(a.getBytes(StandardCharsets.UTF_8)));
             case "party.prepare" ->
                 done(() -> party.prepareTicket(new PlayerAttributes().number("skill", number(a)), this));
             case "party.cancel" -> owner.reply(party.cancelTicket());

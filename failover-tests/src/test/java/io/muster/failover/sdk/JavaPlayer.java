@@ -79,6 +79,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
     private SeatReason closed;
     private Map<String, Long> purse;
     private Object ticket;
+    private String failure;
     private long tickets;
     private boolean wasDisconnected;
     private boolean isAsleep;
@@ -113,6 +114,9 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
             case "join" -> seat(player.rooms().joinByCode(a.toUpperCase(Locale.ROOT)));
             case "spectate" -> seat(player.rooms().spectate(Long.parseLong(a)));
             case "enter" -> seat(player.areas().enter(a));
+            case "rooms.square" -> reply(player.areas().enter(a));
+            case "rooms.game" -> player.gameType();
+            case "rooms.failure" -> failure;
             case "leave" -> reply(player.leave(player.instanceId()));
             case "room" -> player.instanceId();
             case "code" -> player.roomCode();
@@ -130,7 +134,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         {
             case "password" -> logIn(null, () -> player.account().login(Credential.name(a, b)));
             case "forgot" -> logIn(null, () -> player.account().login(Credential.forgottenPassword(a)))
-                .handle((none, failure) -> player.account().refusal().map(CallRefusedException::code)
+                .handle((none, refused) -> player.account().refusal().map(CallRefusedException::code)
                 .filter((code) -> code != RefusalCode.MAIL_SENT));
             case "reset" ->
                 logIn(null, () -> player.account().login(Credential.passwordReset(a, b, "a-password-after-the-reset")));
@@ -390,6 +394,12 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         closed = reason;
         mirror.onSeatClosed();
         onApplied(reason == SeatReason.LEFT ? requestSeq : 0);
+    }
+
+    @Override
+    public void onTravelFailed(final Player it, final Refusal cause, final long userId)
+    {
+        failure = cause.code() + " " + userId;
     }
 
     @Override

@@ -41,7 +41,8 @@ final class SharedCluster implements AutoCloseable
         puppetJar = PuppetJar.writeTo(operator.folder());
         try
         {
-            operator.up(ports, SETTINGS, puppetJar, TavernJar.writeTo(operator.folder()));
+            operator.up(ports, SETTINGS, puppetJar, TavernJar.writeTo(operator.folder()),
+                TavernJar.writeSquareTo(operator.folder()));
         }
         catch (final RuntimeException ex)
         {

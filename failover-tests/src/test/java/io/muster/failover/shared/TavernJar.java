@@ -36,6 +36,12 @@ public final class TavernJar
             Stream.of("tavern/Tavern.java", "tavern/Bar.java", "swarm/Swarm.java").map(SOURCES::resolve).toList());
     }
 
+    /** Writes {@code square.jar}, whose game has the edition, into a folder, and returns the file. */
+    public static Path writeSquareTo(final Path folder) throws IOException
+    {
+        return writeTo(folder, "square", List.of(SOURCES.resolve("square/Square.java")));
+    }
+
     /**
      * Writes a jar with the game of the {@link Declaration} of each seed, after a change of its source.
      *
