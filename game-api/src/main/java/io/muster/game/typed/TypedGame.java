@@ -2,7 +2,6 @@ package io.muster.game.typed;
 
 import io.muster.game.Game;
 import io.muster.game.Stage;
-import io.muster.game.runner.Editions;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.RunReader;
 import io.muster.game.typed.wire.RunWriter;
@@ -185,7 +184,7 @@ public abstract class TypedGame<S> implements Game
         seenTicks = new int[stage.seatsMax()];
         history = new History(type.rewindTicks, slots.length);
         isExact = shape.format() == 2 || stage.featureLevel() >= EXACT_LEVEL;
-        isLevel7 = stage.featureLevel() >= VIEWS_LEVEL || Editions.of(getClass()) > 0;
+        isLevel7 = stage.featureLevel() >= VIEWS_LEVEL;
         if (isLevel7)
         {
             // The first instance finds the constants before it can fill a static cache.

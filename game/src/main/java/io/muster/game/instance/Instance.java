@@ -109,6 +109,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     /** Starts the game. Returns false if it threw: then there is no instance, and the caller notifies the master. */
     public boolean start()
     {
+        runner.setFeatureLevel(host.master().level());
         runner.setClock(host.events().nowMs());
         final boolean isStarted = prepared.failure() == null && runner.init();
         if (!isStarted)

@@ -223,6 +223,8 @@ final class CallReplayer
         runner = new GameRunner(setup, prepared.game(), outputs);
         message.wrapRandomKey(bytes);
         runner.stage().random().useKey(bytes);
+        runner.setFeatureLevel(
+            message.actingVersion() >= GameBegunDecoder.featureLevelSinceVersion() ? message.featureLevel() : 0);
         runner.setClock(Math.max(0, message.tickZeroMs()));
         runner.init();
         return prepared.checksum() == loadedChecksum ? null :
