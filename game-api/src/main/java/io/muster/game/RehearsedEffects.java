@@ -5,6 +5,7 @@ import io.muster.game.limit.CallRules;
 import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.CallEffect.Verb;
 import io.muster.game.runner.CallResult;
+import io.muster.game.runner.InstanceEffects;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
@@ -200,6 +201,18 @@ final class RehearsedEffects
     void refund(final Due offer)
     {
         store.pay(offer.accountId, side(offer.effect, "given", 1));
+    }
+
+    /** Returns the creations of an account that have not failed. */
+    List<Due> creationsOf(final long accountId)
+    {
+        return delivered.stream().filter((it) -> it.accountId == accountId && it.effect.kind() == Verb.CREATE).toList();
+    }
+
+    void fail(final Due creation)
+    {
+        delivered.remove(creation);
+        deliver(creation.accountId, InstanceEffects.failureOf(creation.effect, creation.accountId));
     }
 
     List<String> textsOf(final Verb kind, final long accountId, final Function<CallEffect, String> text)

@@ -5,6 +5,7 @@ import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
 import io.muster.game.runner.Editions;
+import io.muster.game.runner.InstanceEffects;
 import io.muster.game.runner.Json;
 import io.muster.game.runner.JsonValues;
 import io.muster.game.runner.RunningCall;
@@ -181,6 +182,24 @@ public final class ServiceRehearsal
     public List<String> events(final long accountId)
     {
         return effects.textsOf(CallEffect.Verb.EVENT, accountId, (it) -> it.name() + " " + it.text());
+    }
+
+    /** Returns the instances that the calls of an account have created, without those that have failed. */
+    public List<NewInstance> instances(final long accountId)
+    {
+        return effects.creationsOf(accountId).stream().map((it) -> InstanceEffects.instanceOf(it.effect())).toList();
+    }
+
+    /**
+     * Lets the last of the {@link #instances} of an account fail, so that its record for a failure is sent.
+     *
+     * @throws IllegalStateException if the account has no instance.
+     */
+    public void failInstance(final long accountId)
+    {
+        effects.fail(effects.creationsOf(accountId).stream().reduce((earlier, later) -> later)
+            .orElseThrow(() -> new IllegalStateException("no call of the account has created an instance")));
+        advance(Duration.ZERO);
     }
 
     /** Runs the hook of a new account. Returns NONE, or the refusal that holds up all calls of the account. */

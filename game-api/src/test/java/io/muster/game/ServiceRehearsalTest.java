@@ -8,6 +8,7 @@ import io.muster.game.service.Service;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -50,6 +51,33 @@ class ServiceRehearsalTest
     private String codeOf(final long accountId, final Consumer<Call> method)
     {
         return assertThrows(CallRefusal.class, () -> rehearsal.run(accountId, method)).code();
+    }
+
+    @Test
+    void shouldSendTheRecordOfAnInstanceOnlyWhenItFails()
+    {
+        final NewInstance barn =
+            Destination.create("barn", GameParameters.of(new Farm.Harvest(2)).with("map", "hay").with("level", -3));
+        rehearsal.run(ANN, (call) -> call.createPartyInstance(barn, new Farm.Harvest(4)));
+        assertEquals(List.of(barn), rehearsal.instances(ANN));
+        assertEquals(Map.of("coins", 10L), balancesOf(ANN));
+
+        rehearsal.failInstance(ANN);
+
+        assertEquals(List.of(), rehearsal.instances(ANN));
+        assertEquals(Map.of("coins", 10L, "corn", 4L), balancesOf(ANN));
+    }
+
+    @Test
+    void shouldCreateNoInstanceForARefusedCall()
+    {
+        final Consumer<Call> create =
+            (call) -> call.createInstance(Destination.create("barn", GameParameters.NONE), new Farm.Harvest(1));
+
+        assertEquals("BALANCE_TOO_LOW", codeOf(ANN, create.andThen((call) -> call.spend("key", 1))));
+        assertEquals("WRITE_MALFORMED", codeOf(ANN, create.andThen(create)));
+        assertEquals("ACCOUNT_REQUIRED", codeOf(0, create));
+        assertEquals(List.of(), rehearsal.instances(ANN));
     }
 
     @Test

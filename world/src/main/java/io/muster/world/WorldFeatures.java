@@ -18,6 +18,7 @@ import io.muster.codecs.CheckTicketDecoder;
 import io.muster.codecs.CollectionDeclaredDecoder;
 import io.muster.codecs.ConfirmCredentialDecoder;
 import io.muster.codecs.CountChatDecoder;
+import io.muster.codecs.CreatedForCallerDecoder;
 import io.muster.codecs.DeleteAccountDecoder;
 import io.muster.codecs.DeleteDocumentDecoder;
 import io.muster.codecs.DescribeAccountDecoder;
@@ -384,6 +385,8 @@ public final class WorldFeatures
                 feed.on(new FeedAppendedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case LeaderboardChangedDecoder.TEMPLATE_ID ->
                 leaderboards.changes().on(new LeaderboardChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case CreatedForCallerDecoder.TEMPLATE_ID ->
+                services.on(new CreatedForCallerDecoder().wrapAndApplyHeader(buffer, offset, header));
             case SeasonUnscheduledDecoder.TEMPLATE_ID ->
                 leaderboards.seasons().on(new SeasonUnscheduledDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ParkedScoresWantedDecoder.TEMPLATE_ID -> leaderboards.seasons().parked()

@@ -66,7 +66,13 @@ public record CallEffect(Verb kind, String collection, String name, long account
         CANCEL,
 
         /** The account, and contents as for SCHEDULE. */
-        SEND
+        SEND,
+
+        /**
+         * The game as name, and the amount 1 for the party. Contents have spaces between them: the record for a
+         * failure, the JSON of the attributes, the parameters in Base64, and the JSON of the record.
+         */
+        CREATE
     }
 
     /** Returns the amounts of an offer. @param side {@code given} or {@code wanted}. */

@@ -6,6 +6,7 @@ import io.muster.game.Document;
 import io.muster.game.DocumentCollection;
 import io.muster.game.GameEvent;
 import io.muster.game.GameRandom;
+import io.muster.game.NewInstance;
 import io.muster.game.runner.CallEffect.Verb;
 import io.muster.game.service.Call;
 import io.muster.game.service.CallRefusal;
@@ -344,6 +345,27 @@ public final class RunningCall implements Call
     public void send(final long accountId, final Record value)
     {
         add(Verb.SEND, "", accountId == 0 ? 0 : account(accountId), 0, messageOf(value));
+    }
+
+    @Override
+    public void createInstance(final NewInstance instance, final Record ifFailed)
+    {
+        create(instance, false, ifFailed);
+    }
+
+    @Override
+    public void createPartyInstance(final NewInstance instance, final Record ifFailed)
+    {
+        create(instance, true, ifFailed);
+    }
+
+    private void create(final NewInstance instance, final boolean isForParty, final Record ifFailed)
+    {
+        refuseUnless(input.isLarge(), "TEMPLATE_UNKNOWN", "a call creates instances once the upgrade is finalized");
+        refuseUnless(accountId() != 0, "ACCOUNT_REQUIRED", "");
+        refuseUnless(effects.stream().noneMatch((it) -> it.kind() == Verb.CREATE), "WRITE_MALFORMED",
+            "a call creates at most one instance");
+        add(InstanceEffects.of(instance, isForParty, messageOf(ifFailed)));
     }
 
     private String messageOf(final Record value)

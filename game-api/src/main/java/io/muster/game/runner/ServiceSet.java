@@ -165,7 +165,8 @@ public final class ServiceSet
     public CallResult checkTimers(final CallResult result)
     {
         return result.effects().stream()
-            .filter((it) -> it.kind() == CallEffect.Verb.SCHEDULE || it.kind() == CallEffect.Verb.SEND)
+            .filter((it) -> it.kind() == CallEffect.Verb.SCHEDULE || it.kind() == CallEffect.Verb.SEND ||
+            it.kind() == CallEffect.Verb.CREATE)
             .map((it) -> new String(it.contents(), StandardCharsets.UTF_8).split(" ", 2)[0])
             .filter((record) -> find(Hook.TIMER.name(), record) == null).findFirst()
             .map((record) -> new CallResult("CALL_FAILED", "", List.of(),

@@ -157,6 +157,7 @@ final class Deliveries
             case CONFIRM -> commit(Commit.of(work.account(), Books.touch(work.name())));
             case NOTICE -> Notices.send(parts, Books.accountOf(owner), work);
             case SCORE -> score(owner, work);
+            case CREATE -> parts.creations.create(owner, work);
             case EVENT -> parts.events.emitOnce("/muster/call/" + work.id(), work.timeMs(), EventType.SERVICE_RECORDED,
                 "account/" + Books.accountOf(owner), work.name().split(" ")[0], work.name().split(" ")[1],
                 work.callId(),

@@ -14,6 +14,7 @@ import io.muster.world.store.DueNames;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -82,6 +83,7 @@ final class Plan
             case NOTIFY ->
                 laterIf(standings.get(it.account()).takesMessages(), Task.Sort.NOTICE, it, it.name(), it.text());
             case SEND -> send(it);
+            case CREATE -> later(Task.Sort.CREATE, 0, Creations.nameOf(it), it.text(), null);
             case SCHEDULE -> replaced.put("t" + it.name(), timerOf(it).put(it.amount(), "t" + it.name()));
             case CANCEL -> replaced.put("t" + it.name(), null);
             default ->
@@ -175,6 +177,8 @@ final class Plan
         final int others = tasks.size();
         Receivers.transfersOf(run).forEach(this::credit);
         Collections.rotate(tasks, -others);
+        // A creation lasts until the player has its seat, and no other work shall wait for that.
+        tasks.sort(Comparator.comparing((it) -> it.kind() == Task.Sort.CREATE));
         // The names sort in this order, which so holds also if another node does the work.
         tasks.forEach((it) -> ready.add(it.put(call.timeMs + GRACE_MS,
             "w" + HexFormat.of().toHexDigits((short)ready.size()) + Long.toHexString(it.id()))));

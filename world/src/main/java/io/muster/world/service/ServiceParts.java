@@ -34,6 +34,7 @@ final class ServiceParts
     final Deliveries deliveries;
     final CallLanes lanes = new CallLanes(this);
     final Inboxes inboxes = new Inboxes(this);
+    final Creations creations = new Creations(this);
     final DueWork due = new DueWork(this);
     final FailedWork failed = new FailedWork(this);
     final FaultReports faults = new FaultReports(this);

@@ -7,6 +7,7 @@ import io.muster.codecs.CallRanDecoder;
 import io.muster.codecs.CallServiceDecoder;
 import io.muster.codecs.Capability;
 import io.muster.codecs.CheckTicketDecoder;
+import io.muster.codecs.CreatedForCallerDecoder;
 import io.muster.codecs.ReadNoticesDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ServicesOfferedDecoder;
@@ -122,6 +123,11 @@ public final class Services
     public void on(final CallRanDecoder packet)
     {
         parts.runners.on(packet);
+    }
+
+    public void on(final CreatedForCallerDecoder event)
+    {
+        parts.creations.on(event);
     }
 
     public void on(final CheckTicketDecoder packet)

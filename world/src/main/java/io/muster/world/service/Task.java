@@ -80,7 +80,10 @@ record Task(
         RETURNED,
 
         /** Has the time of the earliest work in the owner's inbox. */
-        ALARM
+        ALARM,
+
+        /** An instance for the owner. The name is the game, and the word party if so; the text is as in the effect. */
+        CREATE
     }
 
     /** The two sides of a trade, by asset. */
