@@ -7,6 +7,7 @@ import io.muster.codecs.ChangeLeaderboardDecoder;
 import io.muster.codecs.ChangeQueueDecoder;
 import io.muster.codecs.ChangeRangesDecoder;
 import io.muster.codecs.CommandPartDecoder;
+import io.muster.codecs.CreateForCallerDecoder;
 import io.muster.codecs.DeclareCollectionDecoder;
 import io.muster.codecs.DeclareGameTypeDecoder;
 import io.muster.codecs.DeclareSamplesDecoder;
@@ -48,6 +49,7 @@ import io.muster.codecs.ReportFriendChangeDecoder;
 import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.ReportScoreDecoder;
 import io.muster.codecs.ReportTraceLineDecoder;
+import io.muster.codecs.RequestGroupTransferDecoder;
 import io.muster.codecs.RequestTransferDecoder;
 import io.muster.codecs.RestateBanDecoder;
 import io.muster.codecs.RestoreScoreDecoder;
@@ -163,6 +165,8 @@ final class CommandDispatcher
     private final ReportFitDecoder reportFit = new ReportFitDecoder();
     private final RequestTransferDecoder requestTransfer = new RequestTransferDecoder();
     private final SeatHandedOverDecoder seatHandedOver = new SeatHandedOverDecoder();
+    private final RequestGroupTransferDecoder requestGroupTransfer = new RequestGroupTransferDecoder();
+    private final CreateForCallerDecoder createForCaller = new CreateForCallerDecoder();
     private final NodeCommands nodes;
     private final UserCommands users;
     private final RequestDispatcher requests;
@@ -372,6 +376,10 @@ final class CommandDispatcher
                 on(from, requestTransfer.wrapAndApplyHeader(buffer, offset, header));
             case SeatHandedOverDecoder.TEMPLATE_ID ->
                 on(from, seatHandedOver.wrapAndApplyHeader(buffer, offset, header));
+            case RequestGroupTransferDecoder.TEMPLATE_ID ->
+                areas.groups().on(from, requestGroupTransfer.wrapAndApplyHeader(buffer, offset, header));
+            case CreateForCallerDecoder.TEMPLATE_ID ->
+                areas.groups().on(from, createForCaller.wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
                 // The schema may have commands that this build does not apply. An exception would crash every replica.
@@ -387,6 +395,7 @@ final class CommandDispatcher
 
     private void on(final Node from, final InstanceStartedDecoder command)
     {
+        areas.on(from, command);
         games.on(from, command);
         standbys.on(from, command);
     }

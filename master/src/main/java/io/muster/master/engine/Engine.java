@@ -14,6 +14,7 @@ import io.muster.codecs.RevokeKeysDecoder;
 import io.muster.codecs.UpdateOperationDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.master.engine.area.AreaNeighbours;
 import io.muster.master.engine.area.Areas;
 import io.muster.master.engine.asset.Assets;
 import io.muster.master.engine.command.ApplyResult;
@@ -192,7 +193,8 @@ public final class Engine
         final SeatRequests seatRequests = new SeatRequests(directories, events, placement, seats, codes, clock, blocks);
         parties = new Parties(directories, events, matchmaking, seatRequests, sanctions, presences, clock);
 
-        areas = new Areas(directories, events, placement, seatRequests, seats, parties, clock);
+        areas = new Areas(
+            directories, events, placement, new AreaNeighbours(seats, seatRequests, parties, matchmaking), clock);
         final DescriptionCommands descriptions = new DescriptionCommands(directories, nodeCommands, features);
         final Versions versions = new Versions(directories, events, samples, areas::isLayer, clock,
             new Definitions(directories, descriptions, world, leaderboards, assets, matchmaking, areas));

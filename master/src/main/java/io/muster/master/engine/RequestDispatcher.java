@@ -10,6 +10,7 @@ import io.muster.codecs.CreatePartyDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.DefineGuildRankDecoder;
 import io.muster.codecs.DescribeGuildDecoder;
+import io.muster.codecs.FollowPartyDecoder;
 import io.muster.codecs.InviteToPartyDecoder;
 import io.muster.codecs.JoinDecoder;
 import io.muster.codecs.JoinPartyDecoder;
@@ -19,11 +20,13 @@ import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NameGuildDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SetPartyJoinDataDecoder;
 import io.muster.codecs.SetStatusDecoder;
 import io.muster.codecs.ShareWithPartyDecoder;
 import io.muster.codecs.SubmitPartyTicketDecoder;
 import io.muster.codecs.TransferGuildAssetDecoder;
 import io.muster.codecs.TravelDecoder;
+import io.muster.codecs.TravelWithPartyDecoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.master.engine.area.Areas;
@@ -76,6 +79,9 @@ final class RequestDispatcher
     private final SubmitPartyTicketDecoder submitPartyTicket = new SubmitPartyTicketDecoder();
     private final JoinRoomByFilterDecoder joinRoomByFilter = new JoinRoomByFilterDecoder();
     private final TravelDecoder travel = new TravelDecoder();
+    private final TravelWithPartyDecoder travelWithParty = new TravelWithPartyDecoder();
+    private final FollowPartyDecoder followParty = new FollowPartyDecoder();
+    private final SetPartyJoinDataDecoder setPartyJoinData = new SetPartyJoinDataDecoder();
     private final AnnounceTypesDecoder announceTypes = new AnnounceTypesDecoder();
     private final LeaveDecoder leave = new LeaveDecoder();
     private final SetStatusDecoder setStatus = new SetStatusDecoder();
@@ -199,6 +205,11 @@ final class RequestDispatcher
             case TransferGuildAssetDecoder.TEMPLATE_ID ->
                 guilds.on(user, transferGuildAsset.wrapAndApplyHeader(message, 0, header));
             case TravelDecoder.TEMPLATE_ID -> areas.on(user, travel.wrapAndApplyHeader(message, 0, header));
+            case TravelWithPartyDecoder.TEMPLATE_ID ->
+                areas.groups().on(user, travelWithParty.wrapAndApplyHeader(message, 0, header));
+            case FollowPartyDecoder.TEMPLATE_ID -> areas.on(user, followParty.wrapAndApplyHeader(message, 0, header));
+            case SetPartyJoinDataDecoder.TEMPLATE_ID ->
+                parties.on(user, setPartyJoinData.wrapAndApplyHeader(message, 0, header));
             case AnnounceTypesDecoder.TEMPLATE_ID ->
                 versions.on(user, announceTypes.wrapAndApplyHeader(message, 0, header));
             case LeaveDecoder.TEMPLATE_ID -> seats.on(user, leave.wrapAndApplyHeader(message, 0, header));

@@ -10,6 +10,8 @@ final class TicketFacts
     long matchId;
     /** The last match that gave it a seat on this connection, or 0. */
     long lastMatchId;
+    /** True if the latest seat of the user is in an area that allows tickets. */
+    boolean keepsTicket;
 
     void change(final long newEpoch, final long newMatchId)
     {

@@ -43,7 +43,7 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Handles the life of tickets. A user has at most one. It ends only in the log, by a seat or by EndTicket, so its
- * player gets exactly one outcome.
+ * player gets exactly one outcome. A seat in an area whose game has an edition ends no ticket.
  */
 public final class TicketHandler implements Feature
 {
@@ -165,7 +165,7 @@ public final class TicketHandler implements Feature
             refuse(ticket, RefusalCode.TICKET_INVALID, isPartyValid ? "the attributes are malformed" :
                 "a party names each of its members once, this player too");
         }
-        else if (ticket.player.seat.isTaken())
+        else if (ticket.player.seat.isTaken() && !ticket.facts.keepsTicket)
         {
             refuse(ticket, RefusalCode.ALREADY_SEATED, "");
         }
@@ -345,13 +345,15 @@ public final class TicketHandler implements Feature
     {
         handover.onMasterVersion(event.actingVersion());
         factsOf(player).ratingKey = event.ratingKey();
+        factsOf(player).keepsTicket = event.keepsTicket() == BooleanType.TRUE;
         onChanged(player, event.ticketEpoch(), event.matchId());
     }
 
     @Override
     public void onUserSeated(final Player player, final UserSeatedDecoder event)
     {
-        onChanged(player, event.eventSeq(), 0);
+        factsOf(player).keepsTicket = event.keepsTicket() == BooleanType.TRUE;
+        onChanged(player, factsOf(player).keepsTicket ? 0 : event.eventSeq(), 0);
     }
 
     /** Offers the ticket of a player again, since each offer has the player's blocks. */

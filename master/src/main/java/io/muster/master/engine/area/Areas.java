@@ -1,8 +1,9 @@
 package io.muster.master.engine.area;
 
-import io.muster.codecs.ArrivalKind;
 import io.muster.codecs.Capability;
 import io.muster.codecs.DefineAreaDecoder;
+import io.muster.codecs.FollowPartyDecoder;
+import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RequestTransferDecoder;
@@ -12,6 +13,7 @@ import io.muster.codecs.TravelDecoder;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.InstanceRequest;
@@ -19,12 +21,12 @@ import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.feature.SeatFeature;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.party.Parties;
+import io.muster.master.engine.seat.Companions;
 import io.muster.master.engine.seat.Placement;
 import io.muster.master.engine.seat.SeatAssigner;
-import io.muster.master.engine.seat.SeatRequests;
 import io.muster.master.engine.settings.FeatureLevel;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
-import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.muster.master.engine.slab.Slab.NONE;
@@ -33,31 +35,26 @@ import static io.muster.master.engine.slab.Slab.NONE;
 public final class Areas implements SeatFeature
 {
     private final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
-    private final IntArrayList members = new IntArrayList();
-    private final LongArrayList mates = new LongArrayList();
     private final UserDirectory users;
     private final InstanceDirectory instances;
     private final AreaDirectory areas;
     private final Layers layers;
+    private final Targets targets;
     private final Transfers transfers;
+    private final Journeys journeys;
+    private final GroupRequests groups;
     private final Placement placement;
-    private final SeatRequests requests;
     private final SeatAssigner seats;
     private final Parties parties;
     private final PlayerMessages players;
     private final FeatureLevel level;
 
-    /** The instance that {@link #choose} has found. */
-    private int target;
-
-    /** @param directories receives the tables of areas, layers and transfers. */
+    /** @param directories receives the tables of areas, layers, transfers and journeys. */
     public Areas(
         final Directories directories,
         final Events events,
         final Placement placement,
-        final SeatRequests requests,
-        final SeatAssigner seats,
-        final Parties parties,
+        final AreaNeighbours neighbours,
         final LogClock clock)
     {
         users = directories.users();
@@ -65,13 +62,23 @@ public final class Areas implements SeatFeature
         players = events.players();
         level = directories.settings().level();
         this.placement = placement;
-        this.requests = requests;
-        this.seats = seats;
-        this.parties = parties;
+        seats = neighbours.seats();
+        parties = neighbours.parties();
         areas = new AreaDirectory(directories.tables());
-        layers = new Layers(directories, areas, placement, requests, events.games(), clock);
-        transfers = new Transfers(directories, layers, seats, parties, events, clock);
-        seats.serve(transfers);
+        layers = new Layers(directories, areas, placement, neighbours.requests(), events.games(), clock);
+        transfers = new Transfers(directories, layers, neighbours, events, clock);
+        targets = new Targets(directories, layers, transfers, neighbours);
+        final Creations creations = new Creations(directories.tables(), events.outboxes());
+        journeys = new Journeys(directories, transfers, new JourneyEvents(directories, transfers.travellers(), events),
+            creations, neighbours, clock);
+        groups = new GroupRequests(directories, targets, journeys, creations, neighbours, players, clock);
+        seats.serve(transfers, journeys);
+    }
+
+    /** Returns the part that handles the requests of groups. */
+    public GroupRequests groups()
+    {
+        return groups;
     }
 
     /** Returns the refusal of a definition, or APPLIED: then {@link #apply} must follow. */
@@ -136,21 +143,51 @@ public final class Areas implements SeatFeature
         return areas.byName(definition.area()) != NONE ? Integer.MAX_VALUE : areas.table.slab().room();
     }
 
+    /** Notes the edition of a layer, before its first players get their seats. */
+    public void on(final Node from, final InstanceStartedDecoder command)
+    {
+        final int instance = instances.byId(command.instanceId());
+        if (command.edition() != 0 && command.edition() != InstanceStartedDecoder.editionNullValue() &&
+            level.has(Capability.GROUP_TRAVEL) && instance != NONE && !instances.isRunning(instance) &&
+            instances.nodeId(instance) == from.nodeId() && isLayer(instance))
+        {
+            instances.rooms().setKeepsTickets(instance);
+        }
+    }
+
     public void on(final int user, final TravelDecoder request)
     {
-        final RefusalCode refusal = choose(user, request.area(), request.instanceId());
+        request.wrapJoinData(joinData);
+        travel(user, request.area(), request.instanceId(), joinData);
+    }
+
+    public void on(final int user, final FollowPartyDecoder request)
+    {
+        if (parties.partyIdOf(user) == 0)
+        {
+            players.refuse(user, RefusalCode.NOT_IN_PARTY);
+            return;
+        }
+
+        request.wrapJoinData(joinData);
+        travel(user, Keyword.NONE, targets.instanceOfParty(user),
+            joinData.capacity() == 0 ? parties.joinDataOf(user) : joinData);
+    }
+
+    private void travel(final int user, final long area, final long instanceId, final DirectBuffer playerBytes)
+    {
+        final RefusalCode refusal = choose(user, area, instanceId, true);
         if (refusal != RefusalCode.NONE)
         {
             players.refuse(user, refusal);
             return;
         }
 
+        final int target = targets.chosen();
         users.replies().setSeatRequest(user, users.requestSeq(user));
         if (users.instanceId(user) == 0)
         {
-            request.wrapJoinData(joinData);
-            users.seat(user, instances.id(target), instances.takeSeat(target));
-            seats.offerTaken(user, joinData, parties.partyIdOf(user), ArrivalKind.JOINED);
+            seats.offer(user, target, playerBytes, SeatAssigner.NO_BYTES, (short)0, parties.partyIdOf(user));
         }
         else
         {
@@ -166,10 +203,10 @@ public final class Areas implements SeatFeature
             return;
         }
 
-        final RefusalCode refusal = choose(user, command.toArea(), command.toInstanceId());
+        final RefusalCode refusal = choose(user, command.toArea(), command.toInstanceId(), false);
         if (refusal == RefusalCode.NONE)
         {
-            transfers.begin(user, target);
+            transfers.begin(user, targets.chosen());
         }
         else
         {
@@ -182,50 +219,29 @@ public final class Areas implements SeatFeature
     {
         if (user != NONE && users.isSeated(user) && !users.isSpectator(user))
         {
-            transfers.on(user, command);
+            journeys.on(user, command);
         }
     }
 
-    /** A layer may open here, so the caller must give the user a seat in the {@link #target}. */
-    private RefusalCode choose(final int user, final long area, final long instanceId)
+    /** A layer may open here, so the caller must give the user a seat in the chosen instance. */
+    private RefusalCode choose(final int user, final long area, final long instanceId, final boolean isOwnRequest)
     {
-        final long presentId = users.instanceId(user);
-        final RefusalCode refusal = presentId == 0 ? RefusalCode.NONE : transfers.refusalOf(user);
-        if (refusal != RefusalCode.NONE)
-        {
-            return refusal;
-        }
-
-        if (area != Keyword.NONE)
-        {
-            final RefusalCode code = layers.choose(user, area, presentId, matesOf(user));
-            target = layers.chosen();
-            return code;
-        }
-
-        final RefusalCode code =
-            presentId != 0 && instanceId == presentId ? RefusalCode.ALREADY_THERE :
-            requests.refusalOfJoin(user, instanceId);
-        target = instances.byId(instanceId);
-        return code == RefusalCode.NONE && !instances.isRunning(target) ? RefusalCode.INSTANCE_UNAVAILABLE : code;
-    }
-
-    private LongArrayList matesOf(final int user)
-    {
-        parties.listOthers(user, members);
-        mates.clear();
-        for (int i = 0; i < members.size(); i++)
-        {
-            mates.addLong(transfers.destinationOf(members.getInt(i)));
-        }
-
-        return mates;
+        final RefusalCode refusal = users.instanceId(user) == 0 ? RefusalCode.NONE : transfers.refusalOf(user);
+        return refusal != RefusalCode.NONE ?
+            refusal : targets.choose(user, Companions.NONE, area, instanceId, isOwnRequest);
     }
 
     @Override
     public void onSeatGranted(final int user)
     {
         transfers.onSeated(user);
+        journeys.onSeated(user);
+    }
+
+    @Override
+    public void onUserDetached(final int user)
+    {
+        journeys.onDetached(user);
     }
 
     @Override
@@ -239,6 +255,7 @@ public final class Areas implements SeatFeature
     public void tick()
     {
         transfers.tick();
+        journeys.tick();
         final IntArrayList idle = layers.takeIdle();
         for (int i = 0; i < idle.size(); i++)
         {

@@ -1,5 +1,6 @@
 package io.muster.master.engine.area;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LayerPolicy;
 import io.muster.codecs.LayerRecordDecoder;
@@ -8,12 +9,14 @@ import io.muster.master.engine.directory.ClientTypes;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.event.InstanceRequest;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.SortedIndex;
 import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.seat.Companions;
 import io.muster.master.engine.seat.Placement;
 import io.muster.master.engine.seat.SeatRequests;
 import io.muster.master.engine.settings.FeatureLevel;
@@ -23,7 +26,6 @@ import io.muster.master.engine.table.ResultColumn;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
 import org.agrona.collections.IntArrayList;
-import org.agrona.collections.LongArrayList;
 
 import static io.muster.master.engine.area.AreaDirectory.CAPACITY;
 import static io.muster.master.engine.area.AreaDirectory.RESERVE;
@@ -34,7 +36,7 @@ import static io.muster.master.engine.slab.Slab.NONE;
 /**
  * Chooses, opens and closes the layers of areas. A layer belongs to its area while their keys are equal. So after a
  * change of the game, the capacity or the parameters, the earlier layers get no new players, and close when empty.
- * The same holds for the layers of an old version.
+ * The same holds for the layers of an old version. Only the members of a party that plays there still enter them.
  */
 final class Layers
 {
@@ -55,6 +57,10 @@ final class Layers
 
     private final SortedCursor cursor = new SortedCursor();
     private final IntArrayList idle = new IntArrayList();
+    private final Companions travelling = new Companions();
+    private final ExpectedMembers expected;
+    private final UserDirectory users;
+    private final FeatureLevel level;
     private final NodeDirectory nodes;
     private final Table table;
     private final GroupIndex byKey;
@@ -82,6 +88,9 @@ final class Layers
         instances = directories.instances();
         nodes = directories.nodes();
         clientTypes = directories.clientTypes();
+        users = directories.users();
+        level = directories.settings().level();
+        expected = new ExpectedMembers(directories.tables());
         this.areas = areas;
         this.placement = placement;
         this.requests = requests;
@@ -94,38 +103,72 @@ final class Layers
     }
 
     /**
-     * Chooses the layer for a player, and opens one if needed. A layer with a member of its party comes first.
+     * Chooses the layer for a player and its companions, and opens one if needed. A layer with a member of its party
+     * comes first. The caller must reserve the seats, and leave out the companions that are in the layer already.
      *
-     * @param presentId the instance of the player, or 0.
-     * @param mates     for each other member of the party, its instance or 0.
      * @return NONE if there is a {@link #chosen} layer.
      */
-    RefusalCode choose(final int user, final long name, final long presentId, final LongArrayList mates)
+    RefusalCode choose(final int user, final Companions group, final long name, final Mates mates)
     {
         final int area = areas.byName(name);
-        if (area == NONE)
+        final RefusalCode refusal = area == NONE ? RefusalCode.AREA_UNKNOWN : choose(user, group, area, mates);
+        if (refusal == RefusalCode.NONE)
         {
-            return RefusalCode.AREA_UNKNOWN;
+            for (int i = 0; i < mates.count(); i++)
+            {
+                if (mates.destination(i) != instances.id(chosen))
+                {
+                    expected.add(users.id(mates.user(i)), instances.id(chosen), clock.nowMs());
+                }
+            }
+            for (int i = 0; i < group.seats(); i++)
+            {
+                expected.remove(users.id(group.member(user, i)));
+            }
         }
+        return refusal;
+    }
 
-        for (int i = 0; i < mates.size(); i++)
+    private RefusalCode choose(final int user, final Companions group, final int area, final Mates mates)
+    {
+        final long presentId = users.instanceId(user);
+        for (int i = 0; i < mates.count(); i++)
         {
-            final long id = mates.getLong(i);
-            if (isOf(area, id) && (id == presentId || admits(user, id)))
+            final long id = mates.destination(i);
+            if (isOf(area, id) && (id == presentId || admits(user, group, id)))
             {
                 chosen = instances.byId(id);
                 return id == presentId ? RefusalCode.ALREADY_THERE : RefusalCode.NONE;
             }
         }
 
-        if (isOf(area, presentId))
+        // A group leaves an earlier layer together, and a game may send its players to the current layers one by one.
+        for (int i = 0; i < mates.count() && group.count() == 0 && level.has(Capability.GROUP_TRAVEL); i++)
         {
-            return RefusalCode.ALREADY_THERE;
+            final long id = mates.destination(i);
+            if (areaOf(id) == areas.get(area, AreaDirectory.NAME) &&
+                (id == presentId ? mates.isOwnRequest() && fits(user, id) : admits(user, group, id)))
+            {
+                chosen = instances.byId(id);
+                return id == presentId ? RefusalCode.ALREADY_THERE : RefusalCode.NONE;
+            }
         }
 
-        final long partySeats = Math.min(1 + mates.size(), areas.get(area, CAPACITY) - areas.get(area, RESERVE));
-        final RefusalCode refusal = findRoom(user, area, partySeats) ? RefusalCode.NONE : open(user, area);
-        return refusal == RefusalCode.NONE || findRoom(user, area, 1) ? RefusalCode.NONE : refusal;
+        return isOf(area, presentId) ? RefusalCode.ALREADY_THERE :
+            group.seats() > areas.get(area, CAPACITY) ? RefusalCode.PARTY_TOO_LARGE :
+            chooseAmongStrangers(user, group, area, 1 + mates.count());
+    }
+
+    /** Nobody is refused for the sake of members that are only expected. */
+    private RefusalCode chooseAmongStrangers(
+        final int user, final Companions group, final int area, final int partySize)
+    {
+        final long partySeats =
+            Math.max(group.seats(), Math.min(partySize, areas.get(area, CAPACITY) - areas.get(area, RESERVE)));
+        final RefusalCode refusal =
+            findRoom(user, group, area, partySeats, true) ? RefusalCode.NONE : open(user, group, area);
+        return refusal == RefusalCode.NONE || findRoom(user, group, area, group.seats(), true) ||
+            findRoom(user, group, area, group.seats(), false) ? RefusalCode.NONE : refusal;
     }
 
     /** Returns the instance that {@link #choose} has found. */
@@ -145,14 +188,20 @@ final class Layers
         return instances.versions().isOld(instanceOf(layer));
     }
 
-    private boolean admits(final int user, final long instanceId)
+    private boolean fits(final int user, final long instanceId)
     {
-        return requests.refusalOfJoin(instanceId) == RefusalCode.NONE &&
-            clientTypes.isChoice(user, instances.versions().gameOf(instances.byId(instanceId)));
+        return clientTypes.mayJoin(user, instances.versions().gameOf(instances.byId(instanceId)));
+    }
+
+    private boolean admits(final int user, final Companions group, final long instanceId)
+    {
+        travelling.copyOutside(group, users, instanceId);
+        return requests.admitsToLayer(user, travelling, instanceId);
     }
 
     /** Among layers with equally many players, the oldest is chosen. */
-    private boolean findRoom(final int user, final int area, final long seats)
+    private boolean findRoom(
+        final int user, final Companions group, final int area, final long seats, final boolean countsExpected)
     {
         final int sign = areas.get(area, AreaDirectory.POLICY) == LayerPolicy.FILL.value() ? 1 : -1;
         final long takenMax = areas.get(area, CAPACITY) - areas.get(area, RESERVE) - seats;
@@ -160,8 +209,9 @@ final class Layers
         for (int layer = byKey.first(areas.get(area, AreaDirectory.KEY)); layer != NONE; layer = byKey.next(layer))
         {
             final int taken = instances.seatsTakenCount(instanceOf(layer));
-            if (taken <= takenMax && (chosen == NONE || sign * taken > sign * instances.seatsTakenCount(chosen)) &&
-                admits(user, get(layer, ID)))
+            if (taken + (countsExpected ? expected.countIn(get(layer, ID)) : 0) <= takenMax &&
+                (chosen == NONE || sign * taken > sign * instances.seatsTakenCount(chosen)) &&
+                !isOld(layer) && admits(user, group, get(layer, ID)))
             {
                 chosen = instanceOf(layer);
             }
@@ -170,9 +220,14 @@ final class Layers
         return chosen != NONE;
     }
 
-    private RefusalCode open(final int user, final int area)
+    private RefusalCode open(final int user, final Companions group, final int area)
     {
-        placement.newPlayers().addInt(user);
+        final IntArrayList players = placement.newPlayers();
+        for (int i = 0; i < group.seats(); i++)
+        {
+            players.addInt(group.member(user, i));
+        }
+
         final long key = areas.get(area, AreaDirectory.KEY);
         final InstanceRequest request = areas.requestOf(area);
         final RefusalCode refusal = table.slab().isFull() || countPlaying(key) >= areas.get(area,
@@ -227,6 +282,7 @@ final class Layers
     /** Returns the empty instances that have reached their idle time, or that their area can no longer use. */
     IntArrayList takeIdle()
     {
+        expected.expire(clock.nowMs());
         idle.clear();
         if (table.slab().count() > 0)
         {

@@ -80,9 +80,15 @@ final class TransferDirectory
     /** Adds a transfer that is leaving. The table must have room. */
     int open(final long userId)
     {
+        return open(userId, table.takeId());
+    }
+
+    /** Adds the transfer of a member of a journey, with the id of the journey. */
+    int open(final long userId, final long transferId)
+    {
         final int record = table.allocate();
         table.slab().put(record, USER, userId);
-        table.slab().put(record, TRANSFER_ID, table.takeId());
+        table.slab().put(record, TRANSFER_ID, transferId);
         table.slab().put(record, PHASE, LEAVING);
         table.link(record);
         return record;

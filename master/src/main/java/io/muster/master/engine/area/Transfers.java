@@ -12,11 +12,14 @@ import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
+import io.muster.master.engine.event.OfferTerms;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.party.Parties;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.seat.SeatKeeper;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.muster.master.engine.area.TransferDirectory.ARRIVING;
@@ -39,6 +42,9 @@ import static io.muster.master.engine.slab.Slab.NONE;
  *                                     └── declined, or the target is lost ──► returning ── SeatAccepted ──► done
  * </pre>
  * A return is a new offer with a new fence, since the target may have loaded the documents meanwhile.
+ * <p>
+ * For a member of a {@link Journeys journey}, the journey keeps the seat in the target, asks the game and makes the
+ * offer. This class keeps the member's state and its seat in the source, and carries out its return.
  */
 final class Transfers implements SeatKeeper
 {
@@ -48,53 +54,122 @@ final class Transfers implements SeatKeeper
 
     private final HandOverEncoder handOver = new HandOverEncoder();
     private final UnsafeBuffer state = new UnsafeBuffer(0, 0);
+    private final OfferTerms terms = new OfferTerms();
     private final TransferDirectory transfers;
+    private final TravellerDirectory travellers;
     private final UserDirectory users;
     private final InstanceDirectory instances;
     private final NodeDirectory nodes;
     private final Layers layers;
     private final SeatAssigner seats;
     private final Parties parties;
+    private final Matchmaking matchmaking;
     private final Events events;
     private final LogClock clock;
 
     Transfers(
         final Directories directories,
         final Layers layers,
-        final SeatAssigner seats,
-        final Parties parties,
+        final AreaNeighbours neighbours,
         final Events events,
         final LogClock clock)
     {
         transfers = new TransferDirectory(directories.tables());
+        travellers = new TravellerDirectory(directories);
         users = directories.users();
         instances = directories.instances();
         nodes = directories.nodes();
         this.layers = layers;
-        this.seats = seats;
-        this.parties = parties;
+        seats = neighbours.seats();
+        parties = neighbours.parties();
+        matchmaking = neighbours.matchmaking();
         this.events = events;
         this.clock = clock;
+    }
+
+    TravellerDirectory travellers()
+    {
+        return travellers;
     }
 
     /** Returns the reason for which a user in an instance cannot be transferred now, or NONE. */
     RefusalCode refusalOf(final int user)
     {
-        if (users.isPending(user) || recordOf(user) != NONE)
+        if (users.isPending(user) || recordOf(user) != NONE || travellers.of(user) != NONE)
         {
             return RefusalCode.REQUEST_PENDING;
         }
 
         return users.isSpectator(user) ? RefusalCode.ALREADY_SEATED :
-            instances.matchId(instanceOf(user)) != 0 ? RefusalCode.INSTANCE_MATCHED :
+            isMatchUndecided(instanceOf(user)) ? RefusalCode.INSTANCE_MATCHED :
             transfers.table.slab().isFull() ? RefusalCode.TRANSFERS_FULL : RefusalCode.NONE;
+    }
+
+    /** The players of a match stay until it has its result. Below the level of journeys they always stay. */
+    private boolean isMatchUndecided(final int instance)
+    {
+        return instances.matchId(instance) != 0 && !(travellers.table.isInLevel() && matchmaking.hasResult(instance));
+    }
+
+    boolean hasRoomFor(final int count)
+    {
+        return transfers.table.slab().room() >= count;
+    }
+
+    boolean contains(final int user)
+    {
+        return recordOf(user) != NONE;
+    }
+
+    long areaOf(final long instanceId)
+    {
+        return layers.areaOf(instanceId);
+    }
+
+    /** Returns an id for a journey, which no transfer has. */
+    long takeId()
+    {
+        return transfers.table.takeId();
+    }
+
+    /** Adds the transfer of a member of a journey. The table must have room. */
+    void open(final int user, final long journeyId)
+    {
+        transfers.open(users.id(user), journeyId);
+    }
+
+    /** Moves a member that its game has handed over to its seat in the target, where it waits for the others. */
+    void hold(final int user, final SeatHandedOverDecoder command, final long targetId, final int seat)
+    {
+        final int record = recordOf(user);
+        command.wrapState(state);
+        transfers.setState(record, state);
+        transfers.put(record, PHASE, ARRIVING);
+        keep(record, users.instanceId(user), users.seat(user));
+        seats.handOver(user, instanceOf(user));
+        seats.hold(user, targetId, seat);
+    }
+
+    /** Returns the instance in which a seat is kept for a user, or 0. */
+    long keptInstanceOf(final int user)
+    {
+        return contains(user) ? transfers.get(recordOf(user), KEPT_IN) : 0;
+    }
+
+    /** Returns the state of a user that was handed over, as a whole buffer that is valid until the next call. */
+    DirectBuffer stateOf(final int user)
+    {
+        return transfers.state(recordOf(user));
     }
 
     /** Returns the instance in which a user is, or to which it is on its way; or 0. */
     long destinationOf(final int user)
     {
         final int record = recordOf(user);
-        return transfers.isIn(record, LEAVING) ? transfers.get(record, KEPT_IN) : users.instanceId(user);
+        final int traveller = travellers.of(user);
+        return travellers.isActive(traveller) ? travellers.get(traveller, TravellerDirectory.TARGET) :
+            traveller == NONE && transfers.isIn(record, LEAVING) ? transfers.get(record, KEPT_IN) :
+            users.instanceId(user);
     }
 
     /** Reserves a seat for a seated user, and asks its game to hand it over. */
@@ -153,7 +228,7 @@ final class Transfers implements SeatKeeper
         final int sourceSeat = users.seat(user);
         final long targetId = transfers.get(record, KEPT_IN);
         final int targetSeat = (int)transfers.get(record, KEPT_SEAT);
-        final RefusalCode refusal = isAwaited ? refusalOfTarget(targetId) : RefusalCode.TRANSFER_DECLINED;
+        final RefusalCode refusal = isAwaited ? refusalOfInstance(targetId) : RefusalCode.TRANSFER_DECLINED;
         transfers.setState(record, state);
         seats.handOver(user, instanceOf(user));
         if (refusal == RefusalCode.NONE)
@@ -169,11 +244,12 @@ final class Transfers implements SeatKeeper
         }
     }
 
-    private RefusalCode refusalOfTarget(final long targetId)
+    /** Returns the reason for which an instance can neither take players nor hand them over now, or NONE. */
+    RefusalCode refusalOfInstance(final long instanceId)
     {
-        final int target = targetId == 0 ? NONE : instances.byId(targetId);
-        return target == NONE || instances.rooms().isOver(target) ? RefusalCode.INSTANCE_ENDED :
-            nodes.byId(instances.nodeId(target)).isSuspended() ? RefusalCode.INSTANCE_UNAVAILABLE : RefusalCode.NONE;
+        final int instance = instanceId == 0 ? NONE : instances.byId(instanceId);
+        return instance == NONE || instances.rooms().isOver(instance) ? RefusalCode.INSTANCE_ENDED :
+            nodes.byId(instances.nodeId(instance)).isSuspended() ? RefusalCode.INSTANCE_UNAVAILABLE : RefusalCode.NONE;
     }
 
     private void offer(final int user, final int record, final long instanceId, final int seat, final int phase)
@@ -186,8 +262,18 @@ final class Transfers implements SeatKeeper
     private void repeatOffer(final int user, final int record)
     {
         transfers.put(record, DUE_MS, 0);
-        seats.offerTaken(user, transfers.state(record), parties.partyIdOf(user),
-            transfers.isIn(record, RETURNING) ? ArrivalKind.RETURNED : ArrivalKind.TRANSFERRED);
+        seats.offerTaken(user, transfers.state(record), SeatAssigner.NO_BYTES, (short)0, parties.partyIdOf(user),
+            transfers.isIn(record, RETURNING) ? ArrivalKind.RETURNED : ArrivalKind.TRANSFERRED, termsOf(user));
+    }
+
+    /** The return from a journey carries the code to the game that has asked for the journey. */
+    private OfferTerms termsOf(final int user)
+    {
+        final int traveller = travellers.of(user);
+        return traveller == NONE || travellers.gameRequestId(traveller) == 0 ? OfferTerms.NONE : terms.ofReturn(
+            RefusalCode.get((int)travellers.get(traveller, TravellerDirectory.CODE)),
+            travellers.get(traveller, TravellerDirectory.TO_AREA),
+            travellers.get(traveller, TravellerDirectory.TARGET));
     }
 
     /** Ends the transfer of a user that has got its seat, if there is one. */
@@ -285,7 +371,7 @@ final class Transfers implements SeatKeeper
     {
         for (int user = users.firstIn(instances.id(instance)); user != NONE; user = users.nextIn(user))
         {
-            if (transfers.isIn(recordOf(user), LEAVING))
+            if (transfers.isIn(recordOf(user), LEAVING) && travellers.of(user) == NONE)
             {
                 ask(user, recordOf(user));
             }

@@ -1,5 +1,6 @@
 /**
- * Areas with their layers, and the transfers of players between instances. Receives DefineArea from operators, Travel
- * from players, and RequestTransfer and SeatHandedOver from game nodes. The engine's thread owns everything.
+ * Areas with their layers, the transfers of players between instances, and the journeys of groups. Receives DefineArea
+ * from operators; Travel, TravelWithParty and FollowParty from players; RequestTransfer, RequestGroupTransfer and
+ * SeatHandedOver from game nodes; and CreateForCaller from world nodes. The engine's thread owns everything.
  */
 package io.muster.master.engine.area;

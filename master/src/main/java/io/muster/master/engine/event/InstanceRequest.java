@@ -2,18 +2,20 @@ package io.muster.master.engine.event;
 
 import io.muster.codecs.AttributeKind;
 import io.muster.codecs.CreateDecoder;
+import io.muster.codecs.CreateForCallerDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RequestGroupTransferDecoder;
 import io.muster.codecs.StartInstanceEncoder;
 import io.muster.master.engine.slab.Hash64;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The part that Create, CreateRoom and DefineArea have in common, from its check to StartInstance. One object is
+ * The part that all requests for a new instance have in common, from its check to StartInstance. One object is
  * reused; it is valid as long as the buffer of the request.
  */
 public final class InstanceRequest
@@ -52,6 +54,33 @@ public final class InstanceRequest
         }
         request.wrapParameters(parameters);
         request.wrapJoinData(joinData);
+    }
+
+    /** Reads the request of a game, after its list of users. It has no join data. */
+    public void read(final RequestGroupTransferDecoder command)
+    {
+        final int typeIndex = command.offset() + RequestGroupTransferDecoder.toGameEncodingOffset();
+        begin(command.buffer(), typeIndex, command.seatsMax());
+        final RequestGroupTransferDecoder.AttributesDecoder attribute = command.attributes();
+        while (attribute.hasNext())
+        {
+            add(attribute.next().name(), attribute.value(), attribute.kind());
+        }
+        command.wrapParameters(parameters);
+        joinData.wrap(0, 0);
+    }
+
+    /** Reads the request of a service, which has no join data. */
+    public void read(final CreateForCallerDecoder command)
+    {
+        begin(command.buffer(), command.offset() + CreateForCallerDecoder.gameTypeEncodingOffset(), command.seatsMax());
+        final CreateForCallerDecoder.AttributesDecoder attribute = command.attributes();
+        while (attribute.hasNext())
+        {
+            add(attribute.next().name(), attribute.value(), attribute.kind());
+        }
+        command.wrapParameters(parameters);
+        joinData.wrap(0, 0);
     }
 
     /** Reads the definition of an area, which has neither opaque parameters nor join data. */

@@ -22,6 +22,9 @@ public final class MailboxMessage
     /** The topic of the name of the user's account. */
     public static final int NAME = 8;
 
+    /** The topic of journeys that have failed. */
+    public static final int TRANSFER_FAILED = 9;
+
     /** The topic of invitations and applications to guilds. */
     public static final int GUILD_OFFER = 4;
 

@@ -119,15 +119,15 @@ final class MatchDirectory
         table.link(match);
     }
 
-    /** Adds a user that has been offered its seat. */
-    void addPlayer(final int user, final PlaceMatchDecoder.PlayersDecoder player, final DirectBuffer attributes)
+    /** Adds a user for which a seat is reserved. */
+    void addPlayer(final int user, final long instanceId, final int seat, final PlaceMatchDecoder.PlayersDecoder player,
+        final DirectBuffer attributes)
     {
         final UserDirectory users = directories.users();
-        final long instanceId = users.instanceId(user);
         final int match = table.find(instanceId);
         if (!keepsFormerPlayers())
         {
-            removePlayer(playerAt(instanceId, users.seat(user)));
+            removePlayer(playerAt(instanceId, seat));
         }
         final int row = rosterTable.allocate();
         final long rowId = rosterTable.takeId();
@@ -135,7 +135,7 @@ final class MatchDirectory
         rosters.put(row, RosterFields.INSTANCE, instanceId);
         rosters.put(row, RosterFields.USER, users.id(user));
         RosterFields.putOwner(rosters, row, UserFields.ratingKey(users, user), users.accountId(user));
-        rosters.put(row, RosterFields.SEAT, users.seat(user));
+        rosters.put(row, RosterFields.SEAT, seat);
         rosters.put(row, RosterFields.TEAM, player.team());
         rosters.put(row, RosterFields.RULE_TEAM, player.ruleTeam());
         if (keepsFormerPlayers() && matches.get(match, SINCE_MS) != 0)
@@ -182,10 +182,10 @@ final class MatchDirectory
     }
 
     /** Returns the row of a user that has a seat or waits for it, or NONE if the user is a former player already. */
-    private int rowOf(final int user)
+    private int rowOf(final int user, final long instanceId)
     {
         final UserDirectory users = directories.users();
-        int row = byInstance.first(users.instanceId(user));
+        int row = byInstance.first(instanceId);
         while (row != Slab.NONE && (rosters.get(row, RosterFields.USER) != users.id(user) || isFormer(row)))
         {
             row = byInstance.next(row);
@@ -216,7 +216,7 @@ final class MatchDirectory
     void onLeave(final int user)
     {
         final UserDirectory users = directories.users();
-        final int row = rowOf(user);
+        final int row = rowOf(user, directories.users().instanceId(user));
         if (row != Slab.NONE && users.isSeated(user))
         {
             becomeFormer(row);
@@ -228,12 +228,24 @@ final class MatchDirectory
         onChanged(table.find(users.instanceId(user)));
     }
 
+    /** Forgets a user whose journey to a matched instance has failed. */
+    void onNotArrived(final int user, final long instanceId)
+    {
+        removePlayer(rowOf(user, instanceId));
+        onChanged(table.find(instanceId));
+    }
+
+    boolean hasResult(final long instanceId)
+    {
+        return matches.get(table.find(instanceId), HAS_RESULT) != 0;
+    }
+
     /** A running game has declined a user. Before feature level 5 that ends the backfill for all players. */
     void onDeclined(final int user)
     {
         if (keepsFormerPlayers())
         {
-            final int row = rowOf(user);
+            final int row = rowOf(user, directories.users().instanceId(user));
             rosters.put(row, RosterFields.SEAT, RosterFields.NO_SEAT);
             becomeFormer(row);
         }

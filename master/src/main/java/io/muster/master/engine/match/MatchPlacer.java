@@ -1,5 +1,6 @@
 package io.muster.master.engine.match;
 
+import io.muster.codecs.BytesRecordDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.QueueState;
@@ -11,11 +12,13 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.StoredBytes.BytesPurpose;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.seat.JourneyOrigin;
 import io.muster.master.engine.seat.Placement;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.slab.Hash64;
@@ -43,6 +46,9 @@ final class MatchPlacer
     private final GameEvents gameEvents;
     private final LogClock clock;
     private int players;
+    /** True if a player of the match has a seat in an area. Then all players go by one journey. */
+    private boolean isJourney;
+    private int attributeBytes;
 
     MatchPlacer(final Directories directories, final TicketEpochs tickets, final MatchDirectory matches,
         final Placement placement, final SeatAssigner seats, final Blocks blocks,
@@ -77,31 +83,56 @@ final class MatchPlacer
         }
         final int instance = command.instanceId() == 0 ? open(command) :
             directories.instances().byId(command.instanceId());
+        final long instanceId = directories.instances().id(instance);
+        if (isJourney)
+        {
+            seats.journeys().begin(JourneyOrigin.MATCH, instance);
+        }
+
         final PlaceMatchDecoder.PlayersDecoder player = command.sbeRewind().players();
         for (int i = 0; i < players; i++)
         {
-            tickets.onPlaced(roster[i], command, directories.instances().id(instance), player.next().team(), region);
+            tickets.onPlaced(roster[i], command, instanceId, player.next().team(), region);
             player.wrapAttributes(attributes);
             if (directories.settings().level().hasRooms())
             {
                 contents.read(attributes);
             }
-            final int firstOfParty = parties.firstOfParty(i);
-            if (firstOfParty != UserDirectory.NONE)
-            {
-                seats.groups().add(roster[i], firstOfParty, parties.partyId(i));
-            }
-            seats.offer(roster[i], instance, contents.joinData(), contents.attributes(), player.team(),
-                parties.partyId(i));
-            matches.addPlayer(roster[i], player, attributes);
+
+            matches.addPlayer(roster[i], instanceId, reserveSeat(i, instance, player.team()), player, attributes);
+        }
+
+        if (isJourney)
+        {
+            seats.journeys().depart();
         }
         return RefusalCode.NONE;
+    }
+
+    private int reserveSeat(final int player, final int instance, final short team)
+    {
+        final int user = roster[player];
+        if (isJourney)
+        {
+            return seats.journeys().add(
+                user, contents.joinData(), contents.attributes(), team, parties.partyId(player));
+        }
+
+        final int firstOfParty = parties.firstOfParty(player);
+        if (firstOfParty != UserDirectory.NONE)
+        {
+            seats.groups().add(user, firstOfParty, parties.partyId(player));
+        }
+        seats.offer(user, instance, contents.joinData(), contents.attributes(), team, parties.partyId(player));
+        return directories.users().seat(user);
     }
 
     private RefusalCode refusalOf(final PlaceMatchDecoder.PlayersDecoder player)
     {
         RefusalCode first = RefusalCode.NONE;
         parties.reset(tickets.parties());
+        isJourney = false;
+        attributeBytes = 0;
         for (players = 0; player.hasNext(); players++)
         {
             final int user = directories.users().byId(player.next().userId());
@@ -118,9 +149,10 @@ final class MatchPlacer
             else
             {
                 parties.add(user, player.partyId());
+                isJourney |= directories.users().instanceId(user) != 0;
             }
             roster[players] = user;
-            player.skipAttributes();
+            attributeBytes += player.skipAttributes() + BytesRecordDecoder.partLength();
         }
         return first;
     }
@@ -135,13 +167,21 @@ final class MatchPlacer
         {
             return state == QueueState.PAUSED ? RefusalCode.QUEUE_PAUSED : RefusalCode.QUEUE_UNKNOWN;
         }
-        if (!matches.hasRoomFor(players) || !seats.groups().hasRoomFor(parties.members()))
+        if (!matches.hasRoomFor(players) || !hasRoomForGroups())
         {
             return RefusalCode.INSTANCES_FULL;
         }
         final int typeIndex = command.offset() + PlaceMatchDecoder.gameTypeEncodingOffset();
         return command.instanceId() != 0 ? refusalOfBackfill(command) : refusalOfNew(
             GameTypes.head(command.buffer(), typeIndex), GameTypes.tail(command.buffer(), typeIndex), command);
+    }
+
+    /** A journey stores the attributes of its players until their offers, and backfill may store them too. */
+    private boolean hasRoomForGroups()
+    {
+        return !isJourney ? seats.groups().hasRoomFor(parties.members()) :
+            seats.journeys().hasRoomFor(players) &&
+            directories.bytes().hasRoom(BytesPurpose.ATTRIBUTES, 2 * attributeBytes);
     }
 
     /**

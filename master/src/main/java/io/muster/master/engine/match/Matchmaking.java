@@ -23,6 +23,7 @@ import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.StoredBytes;
 import io.muster.master.engine.directory.StoredBytes.BytesPurpose;
+import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
@@ -69,6 +70,8 @@ public final class Matchmaking implements SeatFeature
     private final ResultLog results;
     private final StreamedResults streamedResults;
     private final MatchPlacer placer;
+    private final SeatAssigner seats;
+    private final UserDirectory users;
     private final SeatGroups groups;
 
     /**
@@ -92,13 +95,15 @@ public final class Matchmaking implements SeatFeature
         queues = new QueueDirectory(directories, bytes, outboxes, clock);
         queueCommands = new QueueCommands(queues, directories.nodes());
         storedTickets = new StoredTickets(directories, bytes, outboxes);
-        tickets = new TicketEpochs(directories, queues, storedTickets, events);
+        tickets = new TicketEpochs(directories, queues, storedTickets, seats, events);
         matches = new MatchDirectory(directories, bytes, outboxes, clock);
         results = new ResultLog(directories, outboxes, resultIds);
         streamedResults = new StreamedResults(directories, resultEvents);
         placer = new MatchPlacer(
             directories, tickets, matches, placement, seats, blocks, events.games(), clock);
         groups = seats.groups();
+        users = directories.users();
+        this.seats = seats;
     }
 
     /** Sets the parties, before the engine applies anything. */
@@ -140,11 +145,51 @@ public final class Matchmaking implements SeatFeature
         if (tickets.isBeingPlaced(user))
         {
             groups.cancel(user);
+            seats.journeys().cancelTicket(user);
         }
         else
         {
             tickets.end(user, ticketId, code, CauseText.NONE);
         }
+    }
+
+    /** True unless a user has a seat that excludes a ticket. */
+    public boolean mayHaveTicket(final int user)
+    {
+        return tickets.mayHaveTicket(user);
+    }
+
+    /** True if the game of a matched instance has reported its result. */
+    public boolean hasResult(final int instance)
+    {
+        return matches.hasResult(instances.id(instance));
+    }
+
+    /**
+     * Handles a player whose journey to a match has failed, before its seat there is freed. Only the ticket of a player
+     * that is at fault ends, since that player would spoil the next match too. All other tickets wait again.
+     *
+     * @param isAtFault   true if a game has kept or declined the player, or the player has not replied.
+     * @param isCancelled true if the ticket was cancelled during the journey.
+     */
+    public void onJourneyFailed(
+        final int user,
+        final long instanceId,
+        final boolean isAtFault,
+        final boolean isCancelled,
+        final RefusalCode code,
+        final DirectBuffer text)
+    {
+        if (isAtFault && (users.instanceId(user) != instanceId || onDeclined(user, instanceId, code)))
+        {
+            tickets.end(user, 0, code, text);
+        }
+        else if (isCancelled)
+        {
+            tickets.end(user, 0, RefusalCode.TICKET_CANCELLED, CauseText.NONE);
+        }
+        tickets.onReturned(user);
+        matches.onNotArrived(user, instanceId);
     }
 
     @Override
@@ -204,7 +249,7 @@ public final class Matchmaking implements SeatFeature
     public void onSeatRefused(
         final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)
     {
-        if (isMatched(instance))
+        if (isMatched(instance) && !seats.isReturning(user))
         {
             if (reason == SeatReason.REMOVED_BY_GAME && onDeclined(user, instances.id(instance), code))
             {
@@ -366,11 +411,11 @@ public final class Matchmaking implements SeatFeature
     private void reply(final Node to, final long commandId, final RefusalCode code)
     {
         final int count = Math.min(placer.refused().size(), MatchCommandAppliedEncoder.RefusedEncoder.countMaxValue());
-        final MatchCommandAppliedEncoder.RefusedEncoder users = applied.wrapAndApplyHeader(outboxes.scratch(), 0,
+        final MatchCommandAppliedEncoder.RefusedEncoder refused = applied.wrapAndApplyHeader(outboxes.scratch(), 0,
             outboxes.header()).commandId(commandId).code(code).refusedCount(count);
         for (int i = 0; i < count; i++)
         {
-            users.next().userId(placer.refused().getLong(i));
+            refused.next().userId(placer.refused().getLong(i));
         }
         placer.refused().clear();
         outboxes.send(to, applied.limit());

@@ -18,6 +18,7 @@ import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.mailbox.MailboxMessage;
+import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 
@@ -30,6 +31,8 @@ final class TicketEpochs
     private final TicketChangedEncoder changed = new TicketChangedEncoder();
     private final TicketEndedEncoder ended = new TicketEndedEncoder();
     private final MatchFoundEncoder found = new MatchFoundEncoder();
+    private final Directories directories;
+    private final SeatAssigner seats;
     private final UserDirectory users;
     private final InstanceDirectory instances;
     private final NodeDirectory nodes;
@@ -41,8 +44,10 @@ final class TicketEpochs
     private QueuedParties parties;
 
     TicketEpochs(final Directories directories, final QueueDirectory queues, final StoredTickets stored,
-        final Events events)
+        final SeatAssigner seats, final Events events)
     {
+        this.directories = directories;
+        this.seats = seats;
         this.stored = stored;
         this.queues = queues;
         players = events.players();
@@ -74,7 +79,7 @@ final class TicketEpochs
         {
             return RefusalCode.TICKET_STALE;
         }
-        if (users.instanceId(user) != 0)
+        if (seats.journeys().refusalOfMember(user) != RefusalCode.NONE)
         {
             return RefusalCode.ALREADY_SEATED;
         }
@@ -90,8 +95,14 @@ final class TicketEpochs
     /** True if a user waits for a seat that a match has given it, not a request. */
     boolean isBeingPlaced(final int user)
     {
-        return users.isPending(user) && !users.isSpectator(user) &&
-            instances.matchId(instances.byId(users.instanceId(user))) != 0;
+        return seats.journeys().isMatched(user) || users.isPending(user) && !users.isSpectator(user) &&
+            instances.matchId(instances.byId(users.instanceId(user))) != 0 && !seats.isReturning(user);
+    }
+
+    /** True unless a user has a seat that excludes a ticket. */
+    boolean mayHaveTicket(final int user)
+    {
+        return !users.isSeated(user) || directories.keepsTicket(user);
     }
 
     /** The session node repeats this command until the ticket has ended in one way or the other. */
@@ -110,7 +121,7 @@ final class TicketEpochs
     void on(final StoreTicketDecoder command)
     {
         final int user = users.byId(command.userId());
-        if (user != UserDirectory.NONE && isValid(user, command.eventSeq()) && !users.isSeated(user))
+        if (user != UserDirectory.NONE && isValid(user, command.eventSeq()) && mayHaveTicket(user))
         {
             stored.store(user, command);
         }
@@ -153,11 +164,16 @@ final class TicketEpochs
     }
 
     /**
-     * Any seat ends the ticket of a user. Call this just before its event, which a Resync may follow. Without queues
-     * nothing changes, so older logs keep their digests.
+     * Any seat ends the ticket of a user, except in an area that keeps tickets. Call this just before its event, which
+     * a Resync may follow. Without queues nothing changes, so older logs keep their digests.
      */
     void onSeated(final int user)
     {
+        if (directories.keepsTicket(user))
+        {
+            return;
+        }
+
         stored.remove(user);
         if (!queues.isEmpty())
         {

@@ -66,6 +66,7 @@ final class Membership
         final boolean isGone = change == PartyChange.GONE;
         tickets.end(party, RefusalCode.PARTY_CHANGED, isGone ? user : UserDirectory.NONE);
         members.remove(members.of(user));
+        parties.joinData.remove(user);
         if (!isGone)
         {
             publisher.notifySession(user, 0);

@@ -12,6 +12,7 @@ import io.muster.codecs.JoinRoomByFilterDecoder;
 import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.PartyChange;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SetPartyJoinDataDecoder;
 import io.muster.codecs.ShareWithPartyDecoder;
 import io.muster.codecs.SubmitPartyTicketDecoder;
 import io.muster.codecs.world.ChatChannels;
@@ -24,9 +25,14 @@ import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.moderation.Mutes;
 import io.muster.master.engine.moderation.Sanctions;
+import io.muster.master.engine.seat.Companions;
 import io.muster.master.engine.seat.SeatRequests;
 import io.muster.master.engine.slab.Slab;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.function.IntPredicate;
 
 /**
  * The master's part of parties. It handles the requests of players, and follows their connections and seats. A party
@@ -34,6 +40,8 @@ import org.agrona.collections.IntArrayList;
  */
 public final class Parties implements SeatFeature
 {
+    private final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
+    private final Directories directories;
     private final UserDirectory users;
     private final PartyDirectory parties;
     private final MemberDirectory members;
@@ -44,6 +52,8 @@ public final class Parties implements SeatFeature
     private final PartyRequests requests;
     private final PartySeats seats;
     private final Mutes mutes;
+    private final SeatRequests seatRequests;
+    private final IntPredicate isFree;
 
     /** @param directories receives the tables of parties. */
     public Parties(
@@ -55,6 +65,9 @@ public final class Parties implements SeatFeature
         final Presences presences,
         final LogClock clock)
     {
+        this.directories = directories;
+        this.seatRequests = seatRequests;
+        isFree = (user) -> seatRequests.refusalOfMember(user) == RefusalCode.NONE;
         users = directories.users();
         parties = new PartyDirectory(directories.tables(), users);
         members = parties.members;
@@ -103,12 +116,18 @@ public final class Parties implements SeatFeature
         publisher.reply(user, isMuted ? RefusalCode.MUTED : requests.share(user, request));
     }
 
+    public void on(final int user, final SetPartyJoinDataDecoder request)
+    {
+        request.wrapJoinData(joinData);
+        publisher.reply(user, parties.of(user) == PartyDirectory.NONE ? RefusalCode.NOT_IN_PARTY :
+            parties.joinData.set(user, joinData) ? RefusalCode.NONE : RefusalCode.PARTIES_FULL);
+    }
+
     public void on(final int user, final SubmitPartyTicketDecoder request)
     {
-        if (admitToPlay(user))
-        {
-            publisher.reply(user, tickets.submit(parties.of(user), request.queues()));
-        }
+        final RefusalCode refusal = refusalOfPlay(user);
+        publisher.reply(
+            user, refusal == RefusalCode.NONE ? tickets.submit(parties.of(user), request.queues()) : refusal);
     }
 
     public void on(final int user, final CreateRoomDecoder request)
@@ -142,13 +161,49 @@ public final class Parties implements SeatFeature
     /** Returns true if a user leads a party whose members can all take a seat. Otherwise refuses the request. */
     private boolean admitToPlay(final int user)
     {
-        RefusalCode refusal = requests.refusalOfLeader(user);
-        refusal = refusal == RefusalCode.NONE ? seats.checkMembers(user, parties.of(user)) : refusal;
+        RefusalCode refusal = refusalOfPlay(user);
+        refusal = refusal == RefusalCode.NONE ? seats.checkJourney(user, parties.of(user)) : refusal;
         if (refusal != RefusalCode.NONE)
         {
             publisher.reply(user, refusal);
         }
         return refusal == RefusalCode.NONE;
+    }
+
+    private RefusalCode refusalOfPlay(final int user)
+    {
+        RefusalCode refusal = requests.refusalOfLeader(user);
+        refusal = refusal == RefusalCode.NONE ? seatRequests.refusalOfMember(user) : refusal;
+        return refusal == RefusalCode.NONE ? seats.checkMembers(user, parties.of(user), isFree) : refusal;
+    }
+
+    /**
+     * Checks that a user leads a party whose other members are free and ready, and lists them as {@link #companions}.
+     *
+     * @param isSeatFree true for a member that may leave the seat that it has.
+     */
+    public RefusalCode gather(final int leader, final IntPredicate isSeatFree)
+    {
+        final RefusalCode refusal = requests.refusalOfLeader(leader);
+        return refusal == RefusalCode.NONE ? seats.checkMembers(leader, parties.of(leader), isSeatFree) : refusal;
+    }
+
+    /** Returns the list that {@link #gather} has filled. It is valid until the next request of a party. */
+    public Companions companions()
+    {
+        return seats.companions();
+    }
+
+    /** Returns the join data that a member has set, or an empty buffer. It is valid until the next call. */
+    public DirectBuffer joinDataOf(final int user)
+    {
+        return parties.joinData.of(user);
+    }
+
+    /** Returns the leader of the party of a user, which must have a party. */
+    public int leaderOf(final int user)
+    {
+        return users.byId(parties.leaderId(parties.of(user)));
     }
 
     /** Leaves out ids that an earlier history of the cluster may have used. They name channels of the chat too. */
@@ -265,7 +320,7 @@ public final class Parties implements SeatFeature
     public void onSeatGranted(final int user)
     {
         final int party = parties.of(user);
-        if (party == PartyDirectory.NONE)
+        if (party == PartyDirectory.NONE || directories.keepsTicket(user))
         {
             return;
         }

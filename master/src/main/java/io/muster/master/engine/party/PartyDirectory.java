@@ -52,15 +52,17 @@ final class PartyDirectory
 
     final MemberDirectory members;
     final InvitationDirectory invitations;
+    final JoinDataDirectory joinData;
     private final Table table;
     private final Slab slab;
     private final UniqueIndex byCode;
 
-    /** @param tables receives the tables of parties, members and invitations. */
+    /** @param tables receives the tables of parties, members, invitations and join data. */
     PartyDirectory(final Tables tables, final UserDirectory users)
     {
         members = new MemberDirectory(tables, users);
         invitations = new InvitationDirectory(tables);
+        joinData = new JoinDataDirectory(tables, users);
         table = tables.add(PARTIES);
         slab = table.slab();
         byCode = (UniqueIndex)table.index(IndexDefinition.Kind.UNIQUE, CODE);

@@ -17,13 +17,15 @@ import io.muster.master.engine.seat.SeatRequests;
 import io.muster.master.engine.slab.Slab;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.function.IntPredicate;
+
 /** Requests seats in rooms for whole parties. The reply to the leader waits for the game. */
 final class PartySeats
 {
     /** A filter reads so many of the oldest open rooms of a game. Then it is refused with NO_ROOM_FOUND. */
     private static final int ROOMS_READ_MAX = 1_024;
 
-    private final Companions companions = new Companions();
+    private final Companions companions;
     private final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
     private final UserDirectory users;
     private final InstanceDirectory instances;
@@ -45,21 +47,25 @@ final class PartySeats
         gameTypes = directories.gameTypes();
         conditions = new InstanceConditions(directories);
         this.parties = parties;
+        companions = new Companions(parties.joinData::of);
         members = parties.members;
         this.seats = seats;
         this.publisher = publisher;
     }
 
+    /** Returns the other members of the party that {@link #checkMembers} has accepted. */
+    Companions companions()
+    {
+        return companions;
+    }
+
     /**
      * Checks that all members can take a seat now. If another member than the leader cannot, the party is told which.
+     *
+     * @param isSeatFree true for a member that may leave the seat that it has.
      */
-    RefusalCode checkMembers(final int leader, final int party)
+    RefusalCode checkMembers(final int leader, final int party, final IntPredicate isSeatFree)
     {
-        if (users.instanceId(leader) != 0)
-        {
-            return users.isPending(leader) ? RefusalCode.REQUEST_PENDING : RefusalCode.ALREADY_SEATED;
-        }
-
         companions.reset(parties.id(party));
         for (int member = parties.firstMember(party); member != Slab.NONE; member = members.next(member))
         {
@@ -69,7 +75,7 @@ final class PartySeats
                 continue;
             }
 
-            final RefusalCode refusal = users.instanceId(user) != 0 ? RefusalCode.PARTY_MEMBER_BUSY :
+            final RefusalCode refusal = !isSeatFree.test(user) ? RefusalCode.PARTY_MEMBER_BUSY :
                 parties.needsReady(party) && !members.isReady(member) ? RefusalCode.PARTY_NOT_READY : RefusalCode.NONE;
             if (refusal != RefusalCode.NONE)
             {
@@ -78,7 +84,29 @@ final class PartySeats
             }
             companions.add(user);
         }
+
         return seats.hasRoomForParty(parties.size(party)) ? RefusalCode.NONE : RefusalCode.PARTIES_FULL;
+    }
+
+    /** Checks a party that leaves an area, after {@link #checkMembers}. No instance starts for an absent member. */
+    RefusalCode checkJourney(final int leader, final int party)
+    {
+        boolean isAnySeated = false;
+        int absent = UserDirectory.NONE;
+        for (int i = 0; i < companions.seats(); i++)
+        {
+            final int user = companions.member(leader, i);
+            isAnySeated |= users.instanceId(user) != 0;
+            absent = users.isDetached(user) ? user : absent;
+        }
+
+        if (isAnySeated && absent != UserDirectory.NONE)
+        {
+            publisher.changed(party, PartyChange.SEATS_REFUSED, users.id(absent), RefusalCode.USER_DETACHED);
+            return RefusalCode.USER_DETACHED;
+        }
+        return !isAnySeated || seats.hasRoomForJourney(companions.seats()) ?
+            RefusalCode.NONE : RefusalCode.TRANSFERS_FULL;
     }
 
     /** Handles a request, after {@link #checkMembers}. */

@@ -41,7 +41,7 @@ final class PartyTickets implements QueuedParties
         this.publisher = publisher;
     }
 
-    /** Gives a ticket to a party whose members have no seats. It replaces the tickets that they have on their own. */
+    /** Gives a ticket to a party whose members are free. It replaces the tickets that they have on their own. */
     RefusalCode submit(final int party, final SubmitPartyTicketDecoder.QueuesDecoder requested)
     {
         if (parties.ticketId(party) != 0)
@@ -103,7 +103,7 @@ final class PartyTickets implements QueuedParties
         for (int member = parties.firstMember(party); member != Slab.NONE; member = members.next(member))
         {
             final int user = members.user(member);
-            if (user != exceptUser && !users.isSeated(user))
+            if (user != exceptUser && matchmaking.mayHaveTicket(user))
             {
                 matchmaking.endTicket(user, ticketId, code);
             }

@@ -35,15 +35,16 @@ import java.util.function.LongSupplier;
  * game node does not end a game in time, the master closes all seats itself.
  * <p>
  * The game decides on each player alone. So the users of a {@link SeatGroups group} get their seats only after the game
- * has accepted all of them. If one of them loses its offer, the others are removed from the game too.
+ * has accepted all of them. If one of them loses its offer, the others are removed from the game too. The same holds
+ * for the members of a {@link JourneyKeeper journey}.
  */
 public final class SeatAssigner implements Feature
 {
     /** The time that a game node has to answer EndInstance, by the log's clock. */
     public static final long END_TIMEOUT_MS = 3_000;
 
-    /** The ticket of a user that no match has placed. */
-    static final DirectBuffer NO_TICKET = new UnsafeBuffer(new byte[0]);
+    /** The ticket of a user that no match has placed, and empty join data. */
+    public static final DirectBuffer NO_BYTES = new UnsafeBuffer(new byte[0]);
 
     private final NodeDirectory nodes;
     private final UserDirectory users;
@@ -58,6 +59,7 @@ public final class SeatAssigner implements Feature
     private final LongSupplier fences;
     private final SeatGroups groups;
     private SeatKeeper keeper;
+    private JourneyKeeper journeys;
 
     /** @param fences returns the fence for the next seat of an account. */
     public SeatAssigner(
@@ -82,10 +84,23 @@ public final class SeatAssigner implements Feature
         groups = new SeatGroups(directories);
     }
 
-    /** Sets the feature that keeps seats and empty instances. It is created later, since it uses this class. */
-    public void serve(final SeatKeeper newKeeper)
+    /** Sets the parts that keep seats and empty instances. They are created later, since they use this class. */
+    public void serve(final SeatKeeper newKeeper, final JourneyKeeper newJourneys)
     {
         keeper = newKeeper;
+        journeys = newJourneys;
+    }
+
+    /** Returns the part that takes groups from their areas to other instances. */
+    public JourneyKeeper journeys()
+    {
+        return journeys;
+    }
+
+    /** True if a user waits for the seat that it had before a transfer. */
+    public boolean isReturning(final int user)
+    {
+        return keeper.isReturning(user);
     }
 
     /** Returns the users that wait for their seats together. */
@@ -139,10 +154,69 @@ public final class SeatAssigner implements Feature
     }
 
     /** Offers the game a user that has been given its seat in the directory. */
-    public void offerTaken(final int user, final DirectBuffer joinData, final long partyId, final ArrivalKind arrival)
+    public void offerTaken(
+        final int user,
+        final DirectBuffer joinData,
+        final DirectBuffer ticket,
+        final short team,
+        final long partyId,
+        final ArrivalKind arrival,
+        final OfferTerms terms)
     {
         tagOffer(user);
-        gameEvents.offerSeat(user, joinData, NO_TICKET, (short)0, partyId, fenceFor(user), arrival, OfferTerms.NONE);
+        gameEvents.offerSeat(user, joinData, ticket, team, partyId, fenceFor(user), arrival, terms);
+    }
+
+    /** Puts a user on a seat that is reserved for it. The game gets the offer later. */
+    public void hold(final int user, final long instanceId, final int seat)
+    {
+        users.seat(user, instanceId, seat);
+        tagOffer(user);
+    }
+
+    /**
+     * Frees the seat that a journey has reserved in its target, whether the user is there or not. The caller notifies
+     * the user, and calls {@link #endIfEmpty} after the last member.
+     *
+     * @param isOffered true if the game may still have the offer.
+     */
+    public void release(final int user, final int target, final int seat, final boolean isOffered)
+    {
+        if (isOffered)
+        {
+            gameEvents.vacateSeat(user, target, SeatReason.LEFT);
+        }
+
+        if (users.instanceId(user) == instances.id(target))
+        {
+            leave(user, target);
+        }
+        else
+        {
+            instances.freeSeat(target, seat);
+        }
+    }
+
+    /**
+     * Ends the target of a failed journey if nobody else plays there. The instance is removed at a tick, since the
+     * caller may be in a loop over instances.
+     */
+    public void endIfEmpty(final int target)
+    {
+        if (!instances.isEmpty(target) || keeper.keepsEmpty(target) || rooms.isOver(target))
+        {
+            return;
+        }
+
+        if (rooms.spectators(target) > 0 && instances.isRunning(target))
+        {
+            end(target, SeatReason.ABANDONED, 0);
+        }
+        else
+        {
+            rooms.setEnding(target, SeatReason.ABANDONED, 0, clock.nowMs());
+            features.onAdmissionChanged(target);
+        }
     }
 
     private long fenceFor(final int user)
@@ -180,7 +254,7 @@ public final class SeatAssigner implements Feature
         users.seat(user, instances.id(instance), RoomLimits.SPECTATOR_SEAT);
         rooms.addSpectators(instance, 1);
         tagOffer(user);
-        gameEvents.offerSeat(user, joinData, NO_TICKET, (short)0, 0, 0, ArrivalKind.JOINED, OfferTerms.NONE);
+        gameEvents.offerSeat(user, joinData, NO_BYTES, (short)0, 0, 0, ArrivalKind.JOINED, OfferTerms.NONE);
     }
 
     private void tagOffer(final int user)
@@ -194,7 +268,13 @@ public final class SeatAssigner implements Feature
     /** Handles the game's acceptance. The user is notified once the instance is running. */
     public void accept(final int user, final int instance)
     {
-        users.accept(user, instances.isRunning(instance) && !groups.contains(user));
+        if (journeys.isHeld(user))
+        {
+            return;
+        }
+
+        final IntArrayList group = groups.contains(user) ? groups.membersWith(user) : journeys.arrivingWith(user);
+        users.accept(user, instances.isRunning(instance) && group == null);
         if (users.isSeated(user))
         {
             grant(user);
@@ -202,7 +282,7 @@ public final class SeatAssigner implements Feature
         }
         else if (instances.isRunning(instance))
         {
-            grantIfAllAccepted(groups.membersWith(user));
+            grantIfAllAccepted(group);
         }
     }
 
@@ -246,11 +326,17 @@ public final class SeatAssigner implements Feature
             }
             user = users.nextIn(user);
         }
+        journeys.onRunning(instance);
     }
 
     /** Frees the seat of a user who gives it up, and notifies the game. */
     public void giveUp(final int user, final SeatReason reason)
     {
+        if (journeys.onLosing(user, reason, RefusalCode.PARTY_CHANGED, CauseText.NONE))
+        {
+            return;
+        }
+
         final int instance = instances.byId(users.instanceId(user));
         refuseCompanions(user, instance, reason, RefusalCode.PARTY_CHANGED, CauseText.NONE);
         gameEvents.vacateSeat(user, instance, reason);
@@ -268,6 +354,11 @@ public final class SeatAssigner implements Feature
         }
 
         final DirectBuffer cause = text.capacity() > 0 ? text : operatorText(instance, reason);
+        if (journeys.onLosing(user, reason, code, cause))
+        {
+            return;
+        }
+
         refuseCompanions(user, instance, reason, code, cause);
         notifyLost(user, instance, reason, code, cause);
         final long instanceId = instances.id(instance);
@@ -278,6 +369,7 @@ public final class SeatAssigner implements Feature
     /** Handles an instance that has another node, which may lack the latest offers. */
     public void onTakenOver(final int instance)
     {
+        journeys.onTakenOver(instance);
         keeper.onTakenOver(instance);
         withdrawOffers(instance);
     }
@@ -427,6 +519,7 @@ public final class SeatAssigner implements Feature
     /** Closes an instance. Seated users lose their seats for a reason, and pending requests are refused with a code. */
     public void close(final int instance, final SeatReason reason, final RefusalCode code)
     {
+        journeys.onClosing(instance, code, operatorText(instance, reason));
         int user = users.firstIn(instances.id(instance));
         while (user != UserDirectory.NONE)
         {

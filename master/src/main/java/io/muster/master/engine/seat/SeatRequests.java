@@ -36,7 +36,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Handles the requests of players for seats. The reply to a Create or Join waits for the game. Meanwhile further
  * requests for seats are refused, and all other requests get their replies at once.
  * <p>
- * A request with {@link Companions} is for a whole party. The caller has checked that no companion has a seat.
+ * A request with {@link Companions} is for a whole party. The caller has checked that each companion is free.
+ * If a user of the request plays in an area, all users go by a {@link JourneyKeeper journey}.
  */
 public final class SeatRequests
 {
@@ -63,6 +64,8 @@ public final class SeatRequests
     private final Blocks blocks;
     /** Of the request that is being handled. */
     private Companions companions = Companions.NONE;
+    /** The instance that {@link #createPrivate} has opened. */
+    private int created;
 
     public SeatRequests(
         final Directories directories,
@@ -160,7 +163,8 @@ public final class SeatRequests
         for (int tried = 0; instance != InstanceDirectory.NONE && tried < ROOMS_TRIED_MAX; tried++)
         {
             if (instances.type(instance) == type && hasSeats(instance) && refusalOfNode(instance) == RefusalCode.NONE &&
-                refusalOfBlocks(user, instance, true) == RefusalCode.NONE && fits(user, instance, true))
+                refusalOfBlocks(user, instance, true) == RefusalCode.NONE && fits(user, instance, true) &&
+                !isAnyIn(user, instance))
             {
                 return instance;
             }
@@ -171,7 +175,7 @@ public final class SeatRequests
 
     private void create(final int user, final boolean isUnlisted, final boolean hasCode)
     {
-        final RefusalCode refusal = rate.mayCreate(user, clock.nowMs()) ? place(user) : RefusalCode.RATE_LIMITED;
+        final RefusalCode refusal = place(user, wanted);
         if (refusal != RefusalCode.NONE)
         {
             players.refuse(user, refusal);
@@ -192,14 +196,46 @@ public final class SeatRequests
         offer(user, instance, wanted.joinData());
     }
 
-    private RefusalCode place(final int user)
+    /**
+     * Starts an instance for a game or a service. The instance counts against the user's rate, so that a game that
+     * asks in a loop costs no more than a player who does.
+     *
+     * @return NONE if there is a {@link #created} instance, in which the caller must reserve seats at once.
+     */
+    public RefusalCode createPrivate(final int user, final Companions group, final InstanceRequest request)
     {
+        companions = group;
+        final RefusalCode refusal = request.refusal() != RefusalCode.NONE ? request.refusal() : place(user, request);
+        if (refusal == RefusalCode.NONE)
+        {
+            rate.count(user, clock.nowMs());
+            created = placement.open(clock.nowMs(), false);
+            rooms.setPrivate(created);
+            gameEvents.startInstance(
+                created, seedOf(instances.id(created), clock.timestampMs()), request, Keyword.NONE);
+        }
+        return refusal;
+    }
+
+    /** Returns the instance that {@link #createPrivate} has started. */
+    public int created()
+    {
+        return created;
+    }
+
+    private RefusalCode place(final int user, final InstanceRequest request)
+    {
+        if (!rate.mayCreate(user, clock.nowMs()))
+        {
+            return RefusalCode.RATE_LIMITED;
+        }
+
         final IntArrayList all = placement.newPlayers();
         for (int i = 0; i < companions.seats(); i++)
         {
-            all.addInt(i == 0 ? user : companions.get(i - 1));
+            all.addInt(companions.member(user, i));
         }
-        final RefusalCode refusal = placement.find(wanted.typeHead(), wanted.typeTail(), wanted.seats());
+        final RefusalCode refusal = placement.find(request.typeHead(), request.typeTail(), request.seats());
         return refusal == RefusalCode.NONE && placement.seats() < companions.seats() ?
             RefusalCode.PARTY_TOO_LARGE : refusal;
     }
@@ -211,7 +247,7 @@ public final class SeatRequests
         boolean fits = true;
         for (int i = 0; i < companions.seats(); i++)
         {
-            final int member = i == 0 ? user : companions.get(i - 1);
+            final int member = companions.member(user, i);
             fits &= isChosen ? clientTypes.isChoice(member, game) : clientTypes.mayJoin(member, game);
         }
         return fits;
@@ -259,14 +295,15 @@ public final class SeatRequests
     /**
      * Requests seats in an instance if it has room for the whole party.
      *
-     * @param user without a seat.
+     * @param user who may ask for a seat.
      * @return false if the instance cannot take the party. Then the request has no reply yet.
      */
     public boolean tryJoin(final int user, final int instance, final DirectBuffer playerBytes, final Companions party)
     {
         companions = party;
-        final boolean isJoined = !rooms.isOver(instance) && refusalOfPlayer(instance) == RefusalCode.NONE &&
-            refusalOfBlocks(user, instance, true) == RefusalCode.NONE && fits(user, instance, true);
+        final boolean isJoined = !rooms.isOver(instance) && refusalOfPlayer(user, instance) == RefusalCode.NONE &&
+            refusalOfBlocks(user, instance, true) == RefusalCode.NONE && fits(user, instance, true) &&
+            !isAnyIn(user, instance);
         if (isJoined)
         {
             offer(user, instance, playerBytes);
@@ -274,28 +311,41 @@ public final class SeatRequests
         return isJoined;
     }
 
-    /** Returns the reason for which one player cannot take a seat in the instance with an id, or NONE. */
-    public RefusalCode refusalOfJoin(final long instanceId)
+    /** True if the master may send a user and its companions to a layer. Blocks do not count there. */
+    public boolean admitsToLayer(final int user, final Companions group, final long instanceId)
     {
-        companions = Companions.NONE;
-        final RefusalCode refusal = refusalOfId(instanceId);
+        companions = group;
         final int instance = instances.byId(instanceId);
-        return refusal != RefusalCode.NONE ? refusal :
-            rooms.isOver(instance) ? Causes.codeOf(rooms.endReason(instance)) : refusalOfPlayer(instance);
+        return refusalOfId(user, instanceId) == RefusalCode.NONE && !rooms.isOver(instance) &&
+            refusalOfPlayer(user, instance) == RefusalCode.NONE &&
+            fits(user, instance, !instances.versions().isOld(instance));
     }
 
-    /** Returns the reason for which a user cannot travel to the instance with an id, or NONE. */
-    public RefusalCode refusalOfJoin(final int user, final long instanceId)
+    /**
+     * Returns the reason for which a user and its companions cannot travel to the instance with an id, or NONE.
+     *
+     * @param isSentByGame true for the request of a game, which may name a private instance.
+     */
+    public RefusalCode refusalOfTravel(
+        final int user, final Companions group, final long instanceId, final boolean isSentByGame)
     {
-        final RefusalCode refusal = refusalOfJoin(instanceId);
-
+        companions = group;
         final int instance = instances.byId(instanceId);
-        return refusal != RefusalCode.NONE ? refusal :
+        RefusalCode refusal = isSentByGame && instance != InstanceDirectory.NONE && rooms.isPrivate(instance) ?
+            RefusalCode.NONE : refusalOfId(user, instanceId);
+        refusal = refusal != RefusalCode.NONE ? refusal :
+            rooms.isOver(instance) ? Causes.codeOf(rooms.endReason(instance)) : refusalOfPlayer(user, instance);
+        refusal = refusal != RefusalCode.NONE ? refusal :
             fits(user, instance, false) ? refusalOfBlocks(user, instance, false) : RefusalCode.CLIENT_OUTDATED;
+        return refusal == RefusalCode.NONE && !instances.isRunning(instance) ?
+            RefusalCode.INSTANCE_UNAVAILABLE : refusal;
     }
 
-    /** Ids are easy to guess, so an unlisted room with a code is unknown to those who only have its id. */
-    private RefusalCode refusalOfId(final long instanceId)
+    /**
+     * Ids are easy to guess. So an unlisted room that is private or has a code is unknown to those who only have its
+     * id, unless their party plays there.
+     */
+    private RefusalCode refusalOfId(final int user, final long instanceId)
     {
         final int instance = instances.byId(instanceId);
         if (instance == InstanceDirectory.NONE)
@@ -303,13 +353,16 @@ public final class SeatRequests
             return instances.hasExisted(instanceId) ? RefusalCode.INSTANCE_ENDED : RefusalCode.INSTANCE_UNKNOWN;
         }
 
-        return rooms.isUnlisted(instance) && rooms.code(instance) != Keyword.NONE ?
+        final boolean isHidden =
+            rooms.isUnlisted(instance) && (rooms.code(instance) != Keyword.NONE || rooms.isPrivate(instance));
+        return isHidden && !seats.journeys().hasMateIn(user, instanceId) ?
             RefusalCode.INSTANCE_UNKNOWN : RefusalCode.NONE;
     }
 
     private void joinById(final int user, final long instanceId, final boolean isSpectator)
     {
-        final RefusalCode refusal = users.instanceId(user) != 0 ? refusalOfSeat(user) : refusalOfId(instanceId);
+        RefusalCode refusal = refusalOfJoiner(user, isSpectator);
+        refusal = refusal != RefusalCode.NONE ? refusal : refusalOfId(user, instanceId);
         if (refusal == RefusalCode.NONE)
         {
             join(user, instances.byId(instanceId), isSpectator);
@@ -320,11 +373,18 @@ public final class SeatRequests
         }
     }
 
+    /** A spectator has no seat to which it could be transferred. */
+    private RefusalCode refusalOfJoiner(final int user, final boolean isSpectator)
+    {
+        return isSpectator && users.isSeated(user) ? RefusalCode.ALREADY_SEATED : refusalOfSeat(user);
+    }
+
     private void joinByCode(final int user, final long code, final boolean isSpectator)
     {
-        if (users.instanceId(user) != 0 || !codes.mayGuess(user))
+        final RefusalCode refusal = refusalOfJoiner(user, isSpectator);
+        if (refusal != RefusalCode.NONE || !codes.mayGuess(user))
         {
-            players.refuse(user, users.instanceId(user) != 0 ? refusalOfSeat(user) : RefusalCode.CODES_TOO_MANY);
+            players.refuse(user, refusal != RefusalCode.NONE ? refusal : RefusalCode.CODES_TOO_MANY);
             return;
         }
         final int instance = codes.find(user, code);
@@ -341,9 +401,10 @@ public final class SeatRequests
     private void join(final int user, final int instance, final boolean isSpectator)
     {
         final RefusalCode blocked = refusalOfBlocks(user, instance, false);
-        final RefusalCode refusal = rooms.isOver(instance) ? Causes.codeOf(rooms.endReason(instance)) :
+        final RefusalCode refusal = isAnyIn(user, instance) ? RefusalCode.ALREADY_THERE :
+            rooms.isOver(instance) ? Causes.codeOf(rooms.endReason(instance)) :
             blocked != RefusalCode.NONE ? blocked : !fits(user, instance, false) ? RefusalCode.CLIENT_OUTDATED :
-            isSpectator ? refusalOfSpectator(instance) : refusalOfPlayer(instance);
+            isSpectator ? refusalOfSpectator(instance) : refusalOfPlayer(user, instance);
         if (refusal != RefusalCode.NONE)
         {
             players.refuse(user, refusal);
@@ -370,7 +431,7 @@ public final class SeatRequests
         RefusalCode refusal = RefusalCode.NONE;
         for (int i = 0; level.has(Capability.SANCTIONS) && i <= companions.count(); i++)
         {
-            final long accountId = users.accountId(i == 0 ? user : companions.get(i - 1));
+            final long accountId = users.accountId(companions.member(user, i));
             int seated = accountId == 0 ? UserDirectory.NONE : users.firstIn(instances.id(instance));
             for (; seated != UserDirectory.NONE; seated = users.nextIn(seated))
             {
@@ -401,7 +462,17 @@ public final class SeatRequests
         return isLacking;
     }
 
-    private RefusalCode refusalOfPlayer(final int instance)
+    private boolean isAnyIn(final int user, final int instance)
+    {
+        boolean isIn = false;
+        for (int i = 0; i < companions.seats(); i++)
+        {
+            isIn |= users.instanceId(companions.member(user, i)) == instances.id(instance);
+        }
+        return isIn;
+    }
+
+    private RefusalCode refusalOfPlayer(final int user, final int instance)
     {
         if (instances.matchId(instance) != 0)
         {
@@ -415,7 +486,8 @@ public final class SeatRequests
         {
             return RefusalCode.PARTY_TOO_LARGE;
         }
-        return rooms.isLocked(instance) || instances.versions().isOldLayer(instance) ?
+        return rooms.isLocked(instance) ||
+            instances.versions().isOldLayer(instance) && !seats.journeys().hasMateIn(user, instances.id(instance)) ?
             RefusalCode.INSTANCE_LOCKED : refusalOfNode(instance);
     }
 
@@ -442,30 +514,59 @@ public final class SeatRequests
 
     private RefusalCode refusalOfSeat(final int user)
     {
-        if (users.instanceId(user) == 0)
+        final RefusalCode refusal = refusalOfMember(user);
+        return refusal == RefusalCode.NONE && needsJourney(user) && !seats.journeys().hasRoomFor(companions.seats()) ?
+            RefusalCode.TRANSFERS_FULL : refusal;
+    }
+
+    /** Returns NONE if a user has no seat, or may leave its area for a room or a match. */
+    public RefusalCode refusalOfMember(final int user)
+    {
+        return seats.journeys().refusalOfMember(user);
+    }
+
+    /** True if the tables have room for the journey of a party whose members play in areas. */
+    public boolean hasRoomForJourney(final int size)
+    {
+        return seats.journeys().hasRoomFor(size);
+    }
+
+    private boolean needsJourney(final int user)
+    {
+        boolean isAnySeated = false;
+        for (int i = 0; i < companions.seats(); i++)
         {
-            return RefusalCode.NONE;
+            isAnySeated |= users.instanceId(companions.member(user, i)) != 0;
         }
-        return users.isPending(user) ? RefusalCode.REQUEST_PENDING : RefusalCode.ALREADY_SEATED;
+        return isAnySeated;
     }
 
     private void offer(final int user, final int instance, final DirectBuffer playerBytes)
     {
         users.replies().setSeatRequest(user, users.requestSeq(user));
-        offer(user, user, instance, playerBytes);
-        for (int i = 0; i < companions.count(); i++)
+        if (needsJourney(user))
         {
-            offer(companions.get(i), user, instance, playerBytes);
+            final JourneyKeeper journeys = seats.journeys();
+            journeys.begin(companions.partyId() == 0 ? JourneyOrigin.PLAYER : JourneyOrigin.PARTY, instance);
+            for (int i = 0; i < companions.seats(); i++)
+            {
+                journeys.add(companions.member(user, i), companions.joinData(user, i, playerBytes),
+                    SeatAssigner.NO_BYTES, (short)0, companions.partyId());
+            }
+            journeys.depart();
+            return;
         }
-    }
 
-    private void offer(final int user, final int requester, final int instance, final DirectBuffer playerBytes)
-    {
-        if (companions.partyId() != 0)
+        for (int i = 0; i < companions.seats(); i++)
         {
-            seats.groups().add(user, requester, companions.partyId());
+            final int member = companions.member(user, i);
+            if (companions.partyId() != 0)
+            {
+                seats.groups().add(member, user, companions.partyId());
+            }
+            seats.offer(member, instance, companions.joinData(user, i, playerBytes), SeatAssigner.NO_BYTES, (short)0,
+                companions.partyId());
         }
-        seats.offer(user, instance, playerBytes, SeatAssigner.NO_TICKET, (short)0, companions.partyId());
     }
 
     /** True if so many further members of parties can wait for their seats. */
