@@ -36,7 +36,7 @@ class MasterMemoryTest
     /** The flag of the master.jvm that releases have installed, and that an upgrade does not overwrite. */
     private static final long INSTALLED_BYTES = 640L << 20;
     /** The flag that the upgrade notes ask for. */
-    private static final long UPGRADED_BYTES = 710L << 20;
+    private static final long UPGRADED_BYTES = 720L << 20;
     private static final long HEAP_BYTES = 512L << 20;
     /** The level of the releases that have installed that flag. */
     private static final int RELEASED_LEVEL = 4;

@@ -17,11 +17,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** The join data that members have set for the rooms of their parties. A record has the id of its user. */
 final class JoinDataDirectory
 {
-    /** The limit is two members for each party that the cluster may have. More are refused with PARTIES_FULL. */
+    /** Each member of a party has room for a record. */
     private static final TableDefinition JOIN_DATA = new TableDefinition(
         "join-data", PartyJoinDataRecordDecoder.TEMPLATE_ID, PartyJoinDataRecordDecoder.BLOCK_LENGTH)
         .limit(ClusterSetting.PARTIES_MAX, PartyGroupEncoder.numInGroupMaxValue())
-        .times(2)
+        .times(MemberDirectory.MEAN_SIZE_MAX)
         .recordBytes(320)
         .firstLevel(Capability.GROUP_TRAVEL.level());
 

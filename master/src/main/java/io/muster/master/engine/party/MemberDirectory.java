@@ -17,7 +17,7 @@ import io.muster.master.engine.table.Tables;
 final class MemberDirectory
 {
     /** The limit of the cluster is so many members for each party that it may have. */
-    private static final int MEAN_SIZE_MAX = 4;
+    static final int MEAN_SIZE_MAX = 4;
     private static final TableDefinition MEMBERS =
         new TableDefinition("party-users", PartyMemberRecordDecoder.TEMPLATE_ID, PartyMemberRecordDecoder.BLOCK_LENGTH)
             .limit(ClusterSetting.PARTIES_MAX, PartyGroupEncoder.numInGroupMaxValue())

@@ -239,7 +239,7 @@ class FromAnAreaTest
     {
         it.party(1, 1, 2);
         it.enter(1);
-        it.defineTown(5);
+        it.defineTown(3);
 
         assertEquals(List.of(2L, 1L), it.enter(3, 2));
         it.travel(2, "town", 0);

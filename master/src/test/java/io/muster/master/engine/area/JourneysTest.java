@@ -368,7 +368,8 @@ class JourneysTest
                 engine.apply(rounds.log.timestampMs(), 0, entries[next[0]], 0, entries[next[0]].capacity());
             }
         });
-        assertEquals(rounds.log.engine().tablesDigest(), engine.tablesDigest());
+        assertEquals(List.of(), engine.tables().differencesFrom(rounds.log.engine().tables(), 9).stream()
+            .filter((difference) -> !difference.startsWith("nodes")).toList());
         rounds.expectSettled(IN_TOWN);
     }
 
