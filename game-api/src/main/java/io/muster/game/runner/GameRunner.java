@@ -391,8 +391,11 @@ public final class GameRunner
     {
         if (isPlaying() && stage.canReceive(seat))
         {
-            restoreDocuments(seat, List.of(change));
-            call((it) -> it.game.documentChanged(seat, change));
+            call((it) ->
+            {
+                it.restoreDocuments(seat, List.of(change));
+                it.game.documentChanged(seat, change);
+            });
         }
     }
 
