@@ -1,0 +1,237 @@
+package io.muster.game.worker;
+
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.StartInstanceEncoder;
+import io.muster.game.journal.JournalReplay;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import static io.muster.codecs.RefusalCode.NONE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Both ends of the transfer of a group. The journal of each test must replay without a difference. */
+class GroupTravelTest
+{
+    private static final String ADA_HANDED = "handed 1 {\"name\":\"ada\"}";
+    private static final String BOB_HANDED = "handed 2 {\"name\":\"bob\"}";
+
+    @TempDir
+    private Path dir;
+    private final PortalGame.Type game = new PortalGame.Type(false);
+    private TestCapture capture;
+    private TravelFixture worker;
+
+    @BeforeEach
+    void begin()
+    {
+        capture = new TestCapture(dir);
+        worker = new TravelFixture(game, capture.journal());
+    }
+
+    @AfterEach
+    void replay()
+    {
+        worker.node.advance(20);
+        capture.flush();
+        final JournalReplay replay = capture.replay(1, List.of(game), 0);
+        capture.close();
+
+        assertEquals(List.of(), worker.node.failures);
+        assertNull(replay.difference());
+        assertTrue(replay.calls() > 0);
+    }
+
+    private void start(final String... names)
+    {
+        worker.node.start(1, "portal", 0);
+        worker.seat(names);
+    }
+
+    @Test
+    void shouldAskForAllMembersBeforeTheFirstLeaves()
+    {
+        start("ada", "bob");
+        worker.input("group party");
+        assertEquals(List.of("request 1: 1 2 to cave level3", "request 2: party 1 to forest"), worker.commands());
+
+        worker.replyForGroup(1, NONE, 1, 2);
+
+        assertEquals(List.of("handOver 0", "handOver 1", "leave 0", "leave 1"), game.take());
+        assertEquals(List.of(ADA_HANDED, BOB_HANDED), worker.commands());
+    }
+
+    @Test
+    void shouldKeepAllIfTheGameKeepsOne()
+    {
+        start("ada", "kept");
+        worker.input("group");
+        worker.commands();
+
+        worker.replyForGroup(1, NONE, 1, 2);
+        worker.replyForGroup(1, RefusalCode.TRANSFER_DECLINED, 1, 2);
+
+        assertEquals(List.of("handOver 0", "handOver 1", "refused 0 TRANSFER_DECLINED", "refused 1 TRANSFER_DECLINED"),
+            game.take());
+        assertEquals(List.of("kept 2", "kept 1"), worker.commands());
+    }
+
+    @Test
+    void shouldKeepAllIfAMemberHasLeft()
+    {
+        start("ada", "bob");
+        worker.input("group");
+        worker.node.vacate(1, 2);
+        worker.commands();
+
+        worker.replyForGroup(1, NONE, 1, 2);
+
+        assertEquals(List.of("leave 1", "refused 0 PARTY_CHANGED"), game.take());
+        assertEquals(List.of("kept 1"), worker.commands());
+    }
+
+    @Test
+    void shouldSendAMemberThatTheGameReleasesAfterItsDecision()
+    {
+        start("host", "bob");
+
+        worker.replyForGroup(0, NONE, 1, 2);
+
+        assertEquals(List.of("handOver 0", "handOver 1", "leave 0"), game.take());
+        assertEquals(List.of("handed 1 {\"name\":\"host\"}", BOB_HANDED), worker.commands());
+    }
+
+    @Test
+    void shouldLetAllMembersLeaveAGameThatEndsWithTheFirst()
+    {
+        start("closer", "bob");
+
+        worker.replyForGroup(0, NONE, 1, 2);
+
+        assertEquals(List.of("handOver 0", "handOver 1", "leave 0", "leave 1", "terminate"), game.take());
+        assertTrue(worker.commands().contains(BOB_HANDED));
+    }
+
+    @Test
+    void shouldJoinAGroupOnlyAfterTheGameHasAcceptedAll()
+    {
+        start();
+        worker.offer(0, "ada", 2, NONE);
+        assertEquals(List.of(), game.take());
+
+        worker.offer(1, "bob", 2, NONE);
+
+        assertEquals(List.of("attempt 0", "attempt 1", "join 0", "join 1"), game.take());
+        assertEquals(List.of("accepted 1", "accepted 2"), worker.commands());
+    }
+
+    @Test
+    void shouldJoinNobodyIfTheGameDeclinesOne()
+    {
+        start();
+        worker.offer(0, "ada", 3, NONE);
+        worker.offer(1, "unwanted", 3, NONE);
+        worker.offer(2, "cat", 3, NONE);
+
+        assertEquals(List.of("attempt 0", "attempt 1"), game.take());
+        assertEquals(List.of("declined 2 NONE Not you"), worker.commands());
+    }
+
+    @Test
+    void shouldGiveUpAGroupWhoseMemberIsVacated()
+    {
+        start();
+        worker.offer(0, "ada", 2, NONE);
+        worker.node.vacate(1, 1);
+        worker.offer(1, "bob", 2, NONE);
+
+        assertEquals(List.of(), game.take());
+        assertEquals(List.of(), worker.commands());
+    }
+
+    @Test
+    void shouldGiveTheCodeAfterTheJoinOfAMemberThatReturns()
+    {
+        start();
+
+        worker.offer(0, "ada", 0, RefusalCode.SEAT_DECLINED);
+
+        assertEquals(List.of("attempt 0", "join 0", "refused 0 SEAT_DECLINED"), game.take());
+    }
+
+    @Test
+    void shouldHandOverThePlayersOfAGameThatEndsRightAfterAsking()
+    {
+        start("ada");
+        worker.input("home end");
+        worker.offer(1, "late", 0, NONE);
+        assertEquals(List.of("send 1", "declined 2 INSTANCE_ENDED"), worker.commands());
+
+        worker.reply(NONE);
+
+        assertEquals(List.of("handOver 0", "leave 0", "terminate"), game.take());
+        assertEquals(List.of("over 1 INSTANCE_ENDED", ADA_HANDED, "ended 1 INSTANCE_ENDED"), worker.commands());
+    }
+
+    @Test
+    void shouldEndAfterARefusal()
+    {
+        start("ada");
+        worker.input("home end");
+
+        worker.reply(RefusalCode.AREA_FULL);
+
+        assertEquals(List.of("terminate"), game.take());
+    }
+
+    @Test
+    void shouldEndWithoutAReplyAfterThirtySeconds()
+    {
+        start("ada");
+        worker.input("home end");
+
+        worker.node.stall(29_000);
+        assertEquals(List.of(), game.take());
+        worker.node.stall(2_000);
+        assertEquals(List.of("terminate"), game.take());
+    }
+
+    @Test
+    void shouldRefuseAGroupAndEndAtOnceBelowLevelSeven()
+    {
+        worker.node.startAtLevel(6, 1, "portal");
+        worker.seat("ada", "bob");
+
+        worker.input("group");
+        assertEquals(List.of("refused 0 TEMPLATE_UNKNOWN", "refused 1 TEMPLATE_UNKNOWN"), game.take());
+        assertEquals(List.of(), worker.commands());
+
+        worker.input("home end");
+        assertEquals(List.of("terminate"), game.take());
+    }
+
+    @Test
+    void shouldStartAPrivateInstanceThatNoPlayerMayCreate()
+    {
+        start();
+        final WorkerFixture node =
+            new WorkerFixture(WorkerFixture.LIMITS, new PortalGame.Type("cave", false, false, new ArrayList<>()));
+        node.start(1, "cave", 0);
+        final int length = node.messages.startInstance(2, "cave", 0);
+        new StartInstanceEncoder().wrap(node.messages.buffer, MessageHeaderEncoder.ENCODED_LENGTH)
+            .isPrivate(BooleanType.TRUE);
+        node.event(length);
+        node.work();
+
+        assertEquals(List.of("not started CREATE_FORBIDDEN", "started 2"), node.commands());
+    }
+}

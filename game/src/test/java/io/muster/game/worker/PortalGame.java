@@ -1,0 +1,140 @@
+package io.muster.game.worker;
+
+import io.muster.game.Destination;
+import io.muster.game.Game;
+import io.muster.game.GameParameters;
+import io.muster.game.GameType;
+import io.muster.game.LeaveReason;
+import io.muster.game.Player;
+import io.muster.game.Stage;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A game whose inputs ask for transfers. The name of a player says what the game does with it. */
+final class PortalGame implements Game
+{
+    private final List<String> calls;
+    private Stage stage;
+
+    record Hero(String name)
+    {
+    }
+
+    /** A hundred ticks a second. All games of the type add their calls to one list. */
+    record Type(String name, boolean playersMayCreate, boolean wantsStandby, List<String> calls) implements GameType
+    {
+        Type(final boolean wantsStandby)
+        {
+            this("portal", true, wantsStandby, new ArrayList<>());
+        }
+
+        @Override
+        public int seatsMax()
+        {
+            return 4;
+        }
+
+        @Override
+        public int ticksPerSecond()
+        {
+            return 100;
+        }
+
+        @Override
+        public Game newGame()
+        {
+            return new PortalGame(calls);
+        }
+
+        /** Returns and removes the calls so far. */
+        List<String> take()
+        {
+            final List<String> taken = List.copyOf(calls);
+            calls.clear();
+            return taken;
+        }
+    }
+
+    private PortalGame(final List<String> calls)
+    {
+        this.calls = calls;
+    }
+
+    @Override
+    public void init(final Stage newStage)
+    {
+        stage = newStage;
+    }
+
+    @Override
+    public boolean joinAttempt(final int seat, final Player player)
+    {
+        calls.add("attempt " + seat);
+        return !player.name().equals("unwanted") || stage.decline("Not you");
+    }
+
+    @Override
+    public void join(final int seat, final Player player)
+    {
+        calls.add("join " + seat);
+    }
+
+    @Override
+    public void input(final int seat, final DirectBuffer payload, final int offset, final int length)
+    {
+        for (final String word : payload.getStringWithoutLengthAscii(offset, length).split(" "))
+        {
+            switch (word)
+            {
+                case "group" -> stage.transfer(
+                    new int[]{ 0, 1, 2 }, Destination.create("cave", GameParameters.NONE.with("level", 3)));
+                case "party" -> stage.transferParty(seat, Destination.area("forest"));
+                case "home" -> stage.transfer(seat, Destination.area("town"));
+                default -> stage.end();
+            }
+        }
+    }
+
+    @Override
+    public DirectBuffer handOver(final int seat, final Destination destination)
+    {
+        calls.add("handOver " + seat);
+        final String name = stage.player(seat).name();
+        return name.equals("kept") ? null : Player.joinDataOf(new Hero(name));
+    }
+
+    @Override
+    public void leave(final int seat, final Player player, final LeaveReason reason)
+    {
+        calls.add("leave " + seat);
+        if (player.name().equals("host"))
+        {
+            stage.releaseSeat(1);
+        }
+        else if (player.name().equals("closer"))
+        {
+            stage.end();
+        }
+    }
+
+    @Override
+    public void transferRefused(final int seat, final Destination destination, final String code)
+    {
+        calls.add("refused " + seat + " " + code);
+    }
+
+    @Override
+    public void terminate()
+    {
+        calls.add("terminate");
+    }
+
+    @Override
+    public int snapshot(final MutableDirectBuffer buffer, final int offset)
+    {
+        return 0;
+    }
+}
