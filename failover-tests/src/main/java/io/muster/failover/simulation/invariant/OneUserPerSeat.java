@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** No two users have the same seat. An instance has a taken seat for each user, and for each that a transfer keeps. */
+/** No two users have the same seat. An instance has a taken seat for each user, and for each that is on its way. */
 final class OneUserPerSeat implements Invariant
 {
     private static final int SEATS_MAX = 200;
@@ -37,6 +37,11 @@ final class OneUserPerSeat implements Invariant
         }
         final TableScan transfers = new TableScan(replica.engine(), "transfers");
         transfers.ids().forEach((userId) -> usersIn.merge(transfers.get(userId, "kept-in"), 1, Integer::sum));
+        final TableScan travellers = new TableScan(replica.engine(), "travellers");
+        final TableScan seated = new TableScan(replica.engine(), "users");
+        travellers.ids().stream().filter((userId) -> travellers.get(userId, "journey") != 0 &&
+            travellers.get(userId, "target") != seated.get(userId, "instance"))
+            .forEach((userId) -> usersIn.merge(travellers.get(userId, "target"), 1, Integer::sum));
         final TableScan layers = new TableScan(replica.engine(), "layers");
         final TableScan rooms = new TableScan(replica.engine(), "rooms");
         for (final InstanceRow instance : scan.instances())

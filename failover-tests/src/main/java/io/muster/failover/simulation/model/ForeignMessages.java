@@ -99,7 +99,9 @@ final class ForeignMessages implements EventObserver
         }
     }
 
-    private record UserOutput(long command, boolean isForeign, long userId, ModelMailbox.StoredMessage message)
+    /** @param frame a copy of the message, if the model follows seats. */
+    private record UserOutput(
+        long command, boolean isForeign, long userId, ModelMailbox.StoredMessage message, DirectBuffer frame)
         implements Output
     {
     }
@@ -177,7 +179,8 @@ final class ForeignMessages implements EventObserver
         }
         observers.forEach((observer) -> observer.onEvent(nodeId, event, length));
         UnsafeBuffer copy = null;
-        if (!EventFieldsReader.isKnownEvent(FrameSchema.templateId(event, 0)))
+        final int templateId = FrameSchema.templateId(event, 0);
+        if (!EventFieldsReader.isKnownEvent(templateId) || model.followed != null && FollowedSeats.isEvent(templateId))
         {
             copy = new UnsafeBuffer(new byte[length]);
             copy.putBytes(0, event, 0, length);
@@ -194,16 +197,27 @@ final class ForeignMessages implements EventObserver
     {
         recordBlocks();
         observers.forEach((observer) -> observer.onUserMessage(userId, message));
-        final boolean isForeign = !EventFieldsReader.isKnownUserMessage(FrameSchema.templateId(message.buffer(), 0));
+        final boolean isForeign = model.followed != null ||
+            !EventFieldsReader.isKnownUserMessage(FrameSchema.templateId(message.buffer(), 0));
+        UnsafeBuffer copy = null;
+        if (model.followed != null)
+        {
+            copy = new UnsafeBuffer(new byte[message.length()]);
+            copy.putBytes(0, message.buffer(), 0, message.length());
+        }
         final EventFields event = reader.read(userId, message.eventSeq(), message.requestSeq(), message.buffer());
         outputs.add(new UserOutput(engine.commandsApplied() - commandsBefore, isForeign, userId,
             new ModelMailbox.StoredMessage(
-                event, message.eventSeq(), message.requestSeq(), message.topic(), message.length())));
+                event, message.eventSeq(), message.requestSeq(), message.topic(), message.length()), copy));
     }
 
     /** A later command of the same entry may change the blocks, so they are read when a request has its result. */
     private void recordBlocks()
     {
+        if (model.followed != null)
+        {
+            return;
+        }
         blocksByCommand.computeIfAbsent(engine.commandsApplied() - commandsBefore,
             (command) -> Set.copyOf(blocks.rows("account", "blocked")));
         filtersByCommand.computeIfAbsent(engine.commandsApplied() - commandsBefore,
@@ -304,10 +318,18 @@ final class ForeignMessages implements EventObserver
             }
             model.events.addForeign(
                 model.nodes.get(event.nodeId), reader.read(event.foreign, 0), event.foreign.capacity());
+            if (model.followed != null)
+            {
+                model.followed.onEvent(model.nodes.get(event.nodeId), event.foreign);
+            }
         }
         else if (output instanceof UserOutput message && model.users.containsKey(message.userId))
         {
             model.users.get(message.userId).mailbox.addForeign(message.message);
+            if (model.followed != null)
+            {
+                model.followed.onMessage(model.users.get(message.userId), message.message.requestSeq(), message.frame);
+            }
         }
     }
 

@@ -45,6 +45,8 @@ public final class MasterModel
     final ModelKicks kicks;
     final ModelVersions versions;
     final ModelTransfers transfers;
+    /** Null if the model predicts instances and seats. */
+    FollowedSeats followed;
     long nextUserId = 1;
     long nextInstanceId = 1;
     int featureLevel = FeatureLevel.FIRST;
@@ -75,6 +77,18 @@ public final class MasterModel
         world = new ModelWorld(this, modelNodes, modelUsers);
         batches = new ModelBatches(this, modelNodes, modelUsers);
         deadlines = new ModelDeadlines(this, modelNodes, modelUsers);
+    }
+
+    /** Lets the model take instances and seats from the engine, see {@link FollowedSeats}. Precedes all entries. */
+    public void followSeats()
+    {
+        followed = new FollowedSeats(this);
+    }
+
+    /** True after {@link #followSeats}. */
+    public boolean followsSeats()
+    {
+        return followed != null;
     }
 
     /** Applies an entry. @return the expected outcome of a batch, or null. */
@@ -244,6 +258,10 @@ public final class MasterModel
 
     private void recordFacts(final long atPosition)
     {
+        if (followed != null)
+        {
+            followed.finish();
+        }
         for (final ModelUser user : touched)
         {
             final boolean isKnown = users.get(user.id) == user;

@@ -72,7 +72,8 @@ final class ModelCommands
     void apply(final ModelNode from, final DirectBuffer buffer, final int offset)
     {
         final int at = offset + MessageHeaderDecoder.ENCODED_LENGTH;
-        switch (header.wrap(buffer, offset).templateId())
+        final int template = header.wrap(buffer, offset).templateId();
+        switch (model.followed != null && FollowedSeats.isCommand(template) ? 0 : template)
         {
             case RegisterNodeDecoder.TEMPLATE_ID -> nodes.announce(from);
             case DeregisterNodeDecoder.TEMPLATE_ID -> nodes.declareDown(from, RefusalCode.NODE_STOPPED);
@@ -182,6 +183,11 @@ final class ModelCommands
         final ModelUser user = requests.begin(from, command, header.version());
         if (user == null)
         {
+            return;
+        }
+        if (model.followed != null)
+        {
+            model.followed.onRequest(user);
             return;
         }
         final int instanceId = MessageHeaderDecoder.ENCODED_LENGTH + Long.BYTES;

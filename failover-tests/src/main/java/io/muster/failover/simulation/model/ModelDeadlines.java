@@ -49,7 +49,8 @@ final class ModelDeadlines
         }
         for (final ModelInstance instance : new ArrayList<>(model.instances.values()))
         {
-            if (!instance.isRunning && model.nowMs - instance.createdMs >= model.settings.startTimeoutMs())
+            if (!instance.isRunning && model.nowMs - instance.createdMs >= model.settings.startTimeoutMs() &&
+                model.followed == null)
             {
                 model.events.sendRequired(instance.node, EventFields.of(StopInstanceEncoder.TEMPLATE_ID, instance.id));
                 users.close(instance, SeatReason.INSTANCE_ENDED, RefusalCode.INSTANCE_NOT_STARTED);

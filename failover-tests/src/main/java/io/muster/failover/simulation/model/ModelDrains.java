@@ -168,7 +168,8 @@ final class ModelDrains
         {
             operations.become(operation, OperationState.FAILED);
         }
-        else if (node.isUp && node.drainLeft == 0 && node.load() == 0 &&
+        else if (node.isUp && node.drainLeft == 0 &&
+            (model.followed == null ? node.load() == 0 : model.followed.isDone(operation.id)) &&
             model.detached.stream().noneMatch((user) -> user.movedBy == operation.id))
         {
             operations.become(operation, OperationState.DONE);

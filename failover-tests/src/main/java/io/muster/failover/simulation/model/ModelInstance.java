@@ -33,6 +33,8 @@ public final class ModelInstance
     boolean isLocked;
     boolean isUnlisted;
     int spectatorsMax;
+    /** The taken seats if they are {@link FollowedSeats}; then {@link #seats} is empty. */
+    int followedSeats;
     /** Null until the game is over or was asked to end. */
     SeatReason endReason;
     /** The length of the operator's text for that reason. */
@@ -77,7 +79,7 @@ public final class ModelInstance
 
     public int seatsTaken()
     {
-        return (int)Stream.of(seats).filter(Objects::nonNull).count();
+        return followedSeats + (int)Stream.of(seats).filter(Objects::nonNull).count();
     }
 
     public int seatsMax()

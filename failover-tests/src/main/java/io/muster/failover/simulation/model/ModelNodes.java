@@ -116,7 +116,7 @@ final class ModelNodes
         {
             followTakeover();
         }
-        else
+        else if (model.followed == null)
         {
             users.close(instance, SeatReason.GAME_NODE_LOST, RefusalCode.GAME_NODE_LOST);
         }

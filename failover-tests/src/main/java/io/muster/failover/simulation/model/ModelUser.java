@@ -45,6 +45,8 @@ public final class ModelUser
     long groupId;
     /** The Create or Join that waits for a game node, or 0. */
     long seatRequestSeq;
+    /** The latest request that has a reply; only for {@link FollowedSeats}. */
+    long repliedSeq;
     final ModelMailbox mailbox;
 
     ModelUser(final long id, final long clientId, final String name, final MasterModel model)

@@ -219,8 +219,18 @@ final class ModelUsers
         return user != null && user.session == from && user.connectionId == connection ? user : null;
     }
 
+    /** The master fails the journey of a user before it detaches or removes the user. */
+    private void catchUpIfFollowed()
+    {
+        if (model.followed != null)
+        {
+            model.foreign.catchUp();
+        }
+    }
+
     void detach(final ModelUser user)
     {
+        catchUpIfFollowed();
         user.movedBy = user.session.drainId;
         user.session.carried.remove(user);
         user.session = null;
@@ -244,7 +254,8 @@ final class ModelUsers
 
     void remove(final ModelUser user)
     {
-        if (user.instance != null)
+        catchUpIfFollowed();
+        if (user.instance != null && model.followed == null)
         {
             vacate(user, SeatReason.USER_GONE);
         }
@@ -333,7 +344,7 @@ final class ModelUsers
     /** Asks the game to end; stops a starting instance, and every instance below the level of rooms. */
     void end(final ModelInstance instance, final SeatReason reason, final int textBytes)
     {
-        if (instance.endReason != null)
+        if (instance.endReason != null || model.followed != null)
         {
             return;
         }
