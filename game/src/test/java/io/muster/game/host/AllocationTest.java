@@ -95,6 +95,8 @@ class AllocationTest
                 receivedSeq[player] = 0;
                 fixture.master.sendEvent(fixture.master.messages.offerSeat(
                     instanceOf(arena), firstUserId + player, seat, "player"));
+                // A read of events stops at the end of the ring, so the attachment could overtake the offer.
+                fixture.work();
                 fixture.attach(1, instanceOf(arena), firstUserId + player);
             }
         }
