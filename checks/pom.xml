@@ -46,7 +46,8 @@
                                       outputproperty="lint.changed" errorproperty="lint.error" resultproperty="lint.status">
                                     <arg line="checks/changed-sources ${lint.since}"/>
                                 </exec>
-                                <condition property="lint.files" value="${lint.changed}" else="*/src/*/java/**/*.java">
+                                <condition property="lint.files" value="${lint.changed}"
+                                           else="*/src/*/java/**/*.java,templates/**/*.java">
                                     <equals arg1="${lint.status}" arg2="0"/>
                                 </condition>
                             </target>

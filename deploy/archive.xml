@@ -200,6 +200,7 @@
                 <include>docs/**</include>
                 <!-- For the projects of muster new. -->
                 <include>.mvn/wrapper/maven-wrapper.properties</include>
+                <include>templates/**</include>
                 <!-- The SDKs. -->
                 <include>client/csharp/*</include>
                 <include>client/csharp/Runtime/**</include>

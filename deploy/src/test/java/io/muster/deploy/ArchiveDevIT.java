@@ -69,6 +69,17 @@ class ArchiveDevIT
         }
     }
 
+    @Test
+    void shouldCreateTheDungeonGame()
+    {
+        final Path project = folder.resolve("my-game");
+
+        Execution.of(Archive.path("muster"), "new", project.toString(), "--template", "dungeon").requireSuccess();
+
+        assertTrue(Files.exists(project.resolve("src/main/java/games/mygame/Dungeon.java")));
+        assertTrue(Files.exists(project.resolve("src/main/resources/maps/tiles.png")));
+    }
+
     /** The image has the entry {@code muster-service}. */
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

@@ -43,15 +43,9 @@ final class GameProject
     /** @param isTyped true for a typed game with a page, false for a game of bytes. */
     void write(final boolean isTyped) throws IOException
     {
-        for (final String suffix : List.of(".jar", "-sources.jar", "-javadoc.jar"))
-        {
-            copyApi(suffix);
-        }
+        writeBuild("");
         final String path = packageName.replace('.', '/');
         final String kind = isTyped ? "typed/" : "bytes/";
-        write("pom.txt", "pom.xml");
-        write("muster.conf.txt", "muster.conf");
-        write("gitignore.txt", ".gitignore");
         write(kind + "README.txt", "README.md");
         write("package-info.txt", "src/main/java/" + path + "/package-info.java");
         write(kind + "Game.txt", "src/main/java/" + path + "/" + className + ".java");
@@ -69,6 +63,40 @@ final class GameProject
             write("src/main/resources/META-INF/services/io.muster.game.GameType", (packageName + "." + className +
                 "$Type\n").getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    /** Copies the dungeon game, whose template has real sources so that linters can check them. */
+    void writeDungeon() throws IOException
+    {
+        writeBuild(filled("dungeon-libraries.txt"));
+        final Path template = home.resolve("templates/dungeon");
+        for (final Path file : filesIn(template))
+        {
+            final byte[] content = Files.readAllBytes(file);
+            write(renamed(template.relativize(file).toString()), file.toString().endsWith(".png") ? content :
+                renamed(new String(content, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8));
+        }
+        copySdk();
+    }
+
+    private String renamed(final String text)
+    {
+        return text.replace("my-game", name).replace("games.dungeon", packageName)
+            .replace("java/games/dungeon", "java/" + packageName.replace('.', '/'));
+    }
+
+    /** @param libraries further dependencies, as lines of the pom. */
+    private void writeBuild(final String libraries) throws IOException
+    {
+        for (final String suffix : List.of(".jar", "-sources.jar", "-javadoc.jar"))
+        {
+            copyApi(suffix);
+        }
+        final String end = "\n    </dependencies>";
+        write("pom.xml", filled("pom.txt").replace(end, "\n" + libraries + end.substring(1))
+            .getBytes(StandardCharsets.UTF_8));
+        write("muster.conf.txt", "muster.conf");
+        write("gitignore.txt", ".gitignore");
         write(WRAPPER, Files.readAllBytes(home.resolve(WRAPPER)));
         write("mvnw", Files.readAllBytes(home.resolve("mvnw")));
         root.resolve("mvnw").toFile().setExecutable(true);
@@ -86,13 +114,23 @@ final class GameProject
         {
             write("typed/" + Path.of(file).getFileName() + ".txt", "web/" + file);
         }
+        copySdk();
+    }
+
+    private void copySdk() throws IOException
+    {
         final Path sdk = home.resolve("client/typescript/src");
-        try (Stream<Path> files = Files.walk(sdk))
+        for (final Path file : filesIn(sdk))
         {
-            for (final Path file : files.filter(Files::isRegularFile).toList())
-            {
-                write("lib/muster-client/" + sdk.relativize(file), Files.readAllBytes(file));
-            }
+            write("lib/muster-client/" + sdk.relativize(file), Files.readAllBytes(file));
+        }
+    }
+
+    private static List<Path> filesIn(final Path folder) throws IOException
+    {
+        try (Stream<Path> files = Files.walk(folder))
+        {
+            return files.filter(Files::isRegularFile).toList();
         }
     }
 
@@ -107,17 +145,21 @@ final class GameProject
 
     private void write(final String template, final String file) throws IOException
     {
+        write(file, filled(template).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String filled(final String template) throws IOException
+    {
         try (InputStream stream = GameProject.class.getResourceAsStream(template))
         {
-            write(file, new String(stream.readAllBytes(), StandardCharsets.UTF_8)
+            return new String(stream.readAllBytes(), StandardCharsets.UTF_8)
                 .replace("__package__", packageName)
                 .replace("__path__", packageName.replace('.', '/'))
                 .replace("__Game__", className)
                 .replace("__Meta__", serviceClass())
                 .replace("__services__", ClientLanguage.servicesFileBeside(List.of(name)))
                 .replace("__name__", name)
-                .replace("__{", "${") // A property of the new project, which Muster's build must not replace.
-                .getBytes(StandardCharsets.UTF_8));
+                .replace("__{", "${"); // A property of the new project, which Muster's build must not replace.
         }
     }
 

@@ -12,6 +12,7 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** {@code muster new}: creates the project of a new game. */
@@ -24,12 +25,15 @@ import java.util.stream.Stream;
     },
     footer = {
         "  ./muster new my-game",
+        "  ./muster new my-game --template dungeon",
         "  ./muster dev my-game"
     })
 public final class NewCommand implements MusterCommand
 {
     private static final String NAME = "[a-z][a-z0-9]*(-[a-z0-9]+)*";
     private static final int NAME_MAX = 16;
+    private static final String DUNGEON = "dungeon";
+    private static final List<String> TEMPLATES = List.of("coins", DUNGEON);
 
     @Spec
     private CommandSpec spec;
@@ -42,9 +46,22 @@ public final class NewCommand implements MusterCommand
     @Option(names = "--bytes", description = "a game that encodes its own inputs and outputs, without a page")
     private boolean isBytes;
 
+    @Option(names = "--template", paramLabel = "NAME",
+        description = "coins, the default: a small game to begin with; dungeon: a whole co-op game with a town")
+    private String template;
+
     @Override
     public Integer call()
     {
+        if (template != null && !TEMPLATES.contains(template))
+        {
+            throw new ParameterException(
+                spec.commandLine(), "the templates are " + String.join(" and ", TEMPLATES) + ", not " + template);
+        }
+        if (template != null && isBytes)
+        {
+            throw new ParameterException(spec.commandLine(), "give --template or --bytes, not both");
+        }
         final Path root = folder.toAbsolutePath().normalize();
         final String name = String.valueOf(root.getFileName());
         if (!name.matches(NAME) || name.length() > NAME_MAX)
@@ -58,7 +75,14 @@ public final class NewCommand implements MusterCommand
         }
         try
         {
-            new GameProject(root, name).write(!isBytes);
+            if (DUNGEON.equals(template))
+            {
+                new GameProject(root, name).writeDungeon();
+            }
+            else
+            {
+                new GameProject(root, name).write(!isBytes);
+            }
         }
         catch (final IOException ex)
         {

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +23,9 @@ import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ProjectTest
 {
@@ -51,6 +55,37 @@ class ProjectTest
         assertEquals(ErrorCode.VERSION_INVALID,
             assertThrows(CodedException.class, () -> project.build("", project.bundle())).error());
         assertEquals(version, VersionFile.versionOf(project.bundle()));
+    }
+
+    @Test
+    void shouldCopyTheDungeonIntoThePackageOfTheProject() throws IOException
+    {
+        final Path root = folder.resolve("deep-down");
+        final String image = "src/main/resources/maps/tiles.png";
+
+        assertEquals(0, new CommandLine(new NewCommand()).execute(root.toString(), "--template", "dungeon"));
+
+        assertTrue(Files.readString(root.resolve("src/main/java/games/deepdown/Town.java"))
+            .startsWith("package games.deepdown;\n\nimport games.deepdown.Camp.Gear;"));
+        assertTrue(Files.readString(root.resolve("README.md")).startsWith("# deep-down"));
+        assertEquals(2, Files.readString(root.resolve("pom.xml")).split("<artifactId>dyn4j<").length);
+        assertEquals(-1, Files.mismatch(
+            Path.of(System.getProperty("muster.root"), "templates/dungeon", image), root.resolve(image)));
+    }
+
+    @Test
+    void shouldCreateNothingForAnUnknownTemplateOrForTwo()
+    {
+        final Path root = folder.resolve("my-game");
+        final StringWriter errors = new StringWriter();
+
+        assertEquals(2, new CommandLine(new NewCommand()).setErr(new PrintWriter(errors))
+            .execute(root.toString(), "--template", "../docs"));
+        assertEquals(2, new CommandLine(new NewCommand()).setErr(new PrintWriter(errors))
+            .execute(root.toString(), "--template", "dungeon", "--bytes"));
+
+        assertTrue(errors.toString().contains("the templates are coins and dungeon, not ../docs"), errors::toString);
+        assertFalse(Files.exists(root));
     }
 
     @Test

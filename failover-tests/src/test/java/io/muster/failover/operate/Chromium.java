@@ -30,7 +30,13 @@ final class Chromium implements AutoCloseable
 
     ConsoleTab open(final String url)
     {
-        return new ConsoleTab(browser, url);
+        return open(url, "");
+    }
+
+    /** @param script runs before the scripts of each page. */
+    ConsoleTab open(final String url, final String script)
+    {
+        return new ConsoleTab(browser, url, script);
     }
 
     @Override

@@ -30,7 +30,7 @@ final class ConsoleTab implements AutoCloseable
     final Page page;
     private final List<String> errors = new ArrayList<>();
 
-    ConsoleTab(final Browser browser, final String url)
+    ConsoleTab(final Browser browser, final String url, final String script)
     {
         PlaywrightAssertions.setDefaultAssertionTimeout(WAIT_MS);
         page = browser.newPage(new Browser.NewPageOptions().setViewportSize(1_440, 900));
@@ -46,6 +46,7 @@ final class ConsoleTab implements AutoCloseable
                 errors.add(message.text());
             }
         });
+        page.addInitScript(script);
         page.navigate(url);
     }
 

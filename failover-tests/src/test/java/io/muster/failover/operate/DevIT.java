@@ -1,6 +1,5 @@
 package io.muster.failover.operate;
 
-import com.microsoft.playwright.Page;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
 import io.muster.operations.local.JvmCommandLine;
@@ -57,7 +56,6 @@ class DevIT
             ann.enter("name", "Ann").click("#create").expect("#notice", "Ann has arrived");
             bob.enter("name", "Bob").expect("#rooms", "1 of 8 players").click("#rooms button");
             ann.expect("#notice", "Bob has arrived");
-            screenshot(ann, bob);
             bob.page.reload();
             bob.page.locator("#leave").waitFor();
             bob.check("game").click("#leave").expect("#rooms", "1 of 8 players");
@@ -182,22 +180,6 @@ class DevIT
 
         assertTrue(Files.readString(folder.resolve("my-game/web/public/js/main.js")).contains("play.example.com"));
         assertTrue(Files.exists(folder.resolve("my-game/target/my-game.jar")));
-    }
-
-    /** With {@code -Dscreenshots}, the picture of the README. */
-    private static void screenshot(final ConsoleTab ann, final ConsoleTab bob)
-    {
-        if (Boolean.getBoolean("screenshots"))
-        {
-            ann.page.keyboard().down("ArrowLeft");
-            bob.page.keyboard().down("ArrowDown");
-            Await.delay(600);
-            ann.page.keyboard().up("ArrowLeft");
-            bob.page.keyboard().up("ArrowDown");
-            ann.page.setViewportSize(700, 570);
-            Await.delay(600);
-            ann.page.screenshot(new Page.ScreenshotOptions().setPath(ROOT.resolve("docs/img/new-game.png")));
-        }
     }
 
     /** @param changes pairs of a text and its replacement. */

@@ -1,0 +1,96 @@
+package games.dungeon;
+
+import games.dungeon.Balance.Boon;
+import games.dungeon.Balance.Role;
+import games.dungeon.Dungeon.Level;
+import io.muster.game.Config;
+import io.muster.game.Saved;
+import io.muster.game.service.Call;
+import io.muster.game.service.Callable;
+import io.muster.game.service.Hook;
+import io.muster.game.service.On;
+import io.muster.game.service.Service;
+
+import java.util.List;
+
+/** The shrine and the shop of the town. Each call is applied whole and once. */
+@Service
+final class Camp
+{
+    static final String GOLD = "gold";
+
+    /** The balance data in config/prices.json. An upgrade has as many levels as there are prices. */
+    @Config
+    @Config.Public
+    record Prices(int welcomeGold, List<Integer> levels, int treasureMap)
+    {
+    }
+
+    enum Upgrade
+    {
+        WEAPON, ARMOR, CHARM
+    }
+
+    /** Only this service writes the gear. The games load it read-only, so the shop works while its player is seated. */
+    @Saved
+    record Gear(Role role, int weapon, int armor, int charm)
+    {
+        static Gear initial()
+        {
+            return new Gear(Role.KNIGHT, 0, 0, 0);
+        }
+    }
+
+    /** Only the dungeon writes the progress. */
+    @Saved
+    record Progress(int deepest, List<Boon> relics)
+    {
+        int nextDepth()
+        {
+            return Math.min(Dungeon.DEPTH_MAX, deepest + 1);
+        }
+    }
+
+    record Refund(int gold)
+    {
+    }
+
+    @On(Hook.ACCOUNT_CREATED)
+    void welcome(final Call call)
+    {
+        call.grant(GOLD, call.config(Prices.class).welcomeGold());
+    }
+
+    @Callable
+    void choose(final Call call, final Role role)
+    {
+        final Gear gear = call.load(Gear.class);
+        call.save(new Gear(role, gear.weapon, gear.armor, gear.charm));
+    }
+
+    @Callable
+    void buy(final Call call, final Upgrade upgrade)
+    {
+        final Gear gear = call.load(Gear.class);
+        final int[] levels = { gear.weapon, gear.armor, gear.charm };
+        final List<Integer> prices = call.config(Prices.class).levels();
+        call.require(levels[upgrade.ordinal()] < prices.size(), "SOLD_OUT");
+        call.spend(GOLD, prices.get(levels[upgrade.ordinal()]++));
+        call.save(new Gear(gear.role, levels[0], levels[1], levels[2]));
+    }
+
+    /** Sends the caller's party into a dungeon with double gold. If nobody gets in, the caller gets the refund. */
+    @Callable
+    void followMap(final Call call)
+    {
+        final int price = call.config(Prices.class).treasureMap();
+        call.spend(GOLD, price);
+        call.createPartyInstance(new Level(call.load(Progress.class).nextDepth(), true).instance(), new Refund(price));
+    }
+
+    @On(Hook.TIMER)
+    void refund(final Call call, final Refund refund)
+    {
+        call.grant(GOLD, refund.gold);
+    }
+}

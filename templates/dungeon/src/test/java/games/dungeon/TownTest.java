@@ -1,0 +1,65 @@
+package games.dungeon;
+
+import games.dungeon.Balance.Role;
+import games.dungeon.Camp.Gear;
+import games.dungeon.Camp.Upgrade;
+import io.muster.game.Rehearsal;
+import io.muster.game.ServiceRehearsal;
+import io.muster.game.service.CallRefusal;
+import io.muster.game.typed.TypedRehearsal;
+import org.junit.jupiter.api.Test;
+
+import java.util.Map;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+class TownTest
+{
+    private static final long ANN = 7;
+
+    private final Camp camp = new Camp();
+    private final ServiceRehearsal services = new ServiceRehearsal(Camp.class);
+    private final Rehearsal rehearsal = new Rehearsal(new TownType(), 42, services.store());
+    private final TypedRehearsal<Town.Square> town = new TypedRehearsal<>(new TownType(), rehearsal);
+
+    @Test
+    void shouldShowWhatASeatedPlayerChoosesAndBuys()
+    {
+        rehearsal.join(0, "ann", ANN);
+
+        services.run(ANN, (call) -> camp.choose(call, Role.MAGE));
+        services.run(ANN, (call) -> camp.buy(call, Upgrade.WEAPON));
+        town.tick();
+
+        assertEquals(new Gear(Role.MAGE, 1, 0, 0), town.state().citizens.get(0).gear);
+        assertEquals(10, services.store().account(ANN).balance("gold"));
+    }
+
+    @Test
+    void shouldSellNothingWithoutTheGold()
+    {
+        services.run(ANN, (call) -> camp.buy(call, Upgrade.WEAPON));
+
+        final CallRefusal refusal =
+            assertThrows(CallRefusal.class, () -> services.run(ANN, (call) -> camp.buy(call, Upgrade.ARMOR)));
+
+        assertEquals("BALANCE_TOO_LOW", refusal.code());
+        assertEquals(0, services.store().account(ANN).load(Gear.class).armor());
+    }
+
+    @Test
+    void shouldOpenOnlyTheNextDepth()
+    {
+        rehearsal.join(0, "ann", ANN);
+
+        town.input(0, "descend", Map.of("depth", 2));
+        town.tick();
+        assertNull(rehearsal.targetOf(0));
+
+        town.input(0, "descend", Map.of("depth", 1));
+        town.tick();
+        assertEquals(new Dungeon.Level(1, false).instance(), rehearsal.targetOf(0));
+    }
+}
