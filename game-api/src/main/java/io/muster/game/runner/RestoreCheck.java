@@ -228,11 +228,24 @@ public final class RestoreCheck
                 finding = snapshot == null || snapshot.equals(snapshotOf(copy, theirs)) ? null :
                     "the copy wrote another snapshot";
             }
-            found[0] = finding != null || isRestored ? host.compare(original.authored(), copy.game()) : null;
+            found[0] = finding != null || isRestored ? compareFields() : null;
         });
         if (finding != null || found[0] != null && found[0].field != null)
         {
             report(found[0]);
+        }
+    }
+
+    private Difference compareFields()
+    {
+        try
+        {
+            return host.compare(original.authored(), copy.game());
+        }
+        catch (final RuntimeException | LinkageError | StackOverflowError halfBuilt)
+        {
+            // A copy that has failed may have any state. The finding then lacks a field, and the game plays on.
+            return null;
         }
     }
 

@@ -6,6 +6,7 @@ import io.muster.game.typed.wire.Shape;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -116,13 +117,17 @@ final class Constants
     /**
      * Replaces the constants in the final fields of a new state, at any depth. The reader of slots fills the objects in
      * final fields, and would change a constant for all instances.
+     *
+     * @return the actions that put the constants back.
      */
-    void replaceIn(final Object state, final Shape shape)
+    List<Runnable> replaceIn(final Object state, final Shape shape)
     {
-        replaceIn(state, shape, false);
+        final List<Runnable> undo = new ArrayList<>();
+        replaceIn(state, shape, false, undo);
+        return undo;
     }
 
-    private void replaceIn(final Object owner, final Shape shape, final boolean isInConstant)
+    private void replaceIn(final Object owner, final Shape shape, final boolean isInConstant, final List<Runnable> undo)
     {
         for (final Field field : ObjectFields.of(owner.getClass()).fields())
         {
@@ -133,10 +138,15 @@ final class Constants
                 final boolean isConstant = isInConstant || isOrHasConstant(value, owner.getClass());
                 final Object own = isConstant ? substituteOf(value, field) : value;
                 ObjectFields.set(field, owner, own);
+                if (nameOf(value, owner.getClass()) != null)
+                {
+                    undo.add(() -> ObjectFields.set(field, owner, value));
+                }
+
                 final Shape inner = member.shape().is(Shape.HIDDEN) ? member.shape().element() : member.shape();
                 if (inner.kind() == Shape.ValueKind.RECORD && ObjectKind.ofCopy(own, true) == ObjectKind.OBJECT)
                 {
-                    replaceIn(own, inner, isConstant);
+                    replaceIn(own, inner, isConstant, undo);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.muster.game.typed;
 
 import io.muster.game.Game;
+import io.muster.game.Stage;
 import io.muster.game.runner.RestoreCheck.Difference;
 import org.agrona.DirectBuffer;
 
@@ -30,7 +31,8 @@ public final class StateComparison
 {
     private static final int TEXT_MAX = 60;
     private static final Object ABSENT = new Object();
-    private static final Fingerprints FINGERPRINTS = new Fingerprints((object) -> null);
+    private static final Fingerprints FINGERPRINTS =
+        new Fingerprints((object) -> object instanceof Game || object instanceof Stage ? "of the host" : null);
 
     private record Pair(Pair outer, Object step, Object one, Object other)
     {
@@ -110,7 +112,8 @@ public final class StateComparison
         }
 
         final Object partner = partners.putIfAbsent(pair.one, pair.other);
-        if (partner == pair.other)
+        final boolean hasNumbers = pair.one.getClass().isArray() && !(pair.one instanceof Object[]);
+        if (partner == pair.other || hasNumbers && Objects.deepEquals(pair.one, pair.other))
         {
             return null;
         }

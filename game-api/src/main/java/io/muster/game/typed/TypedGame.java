@@ -373,8 +373,9 @@ public abstract class TypedGame<S> implements Game
 
     private void restoreFromSlots()
     {
-        constants().replaceIn(state, type.shape().state());
+        final List<Runnable> undo = constants().replaceIn(state, type.shape().state());
         type.readState(state, slots);
+        undo.forEach(Runnable::run);
         if (isLevel7)
         {
             // Only the reader of objects makes a text the same object as its literal.

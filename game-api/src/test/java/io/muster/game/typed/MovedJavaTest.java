@@ -34,6 +34,8 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.Stack;
 import java.util.TreeMap;
@@ -95,6 +97,13 @@ class MovedJavaTest
         {
             return "unit " + id;
         }
+    }
+
+    static final class Odds
+    {
+        final SortedSet<Integer> range = new TreeSet<>(numbers()).headSet(3);
+        final SortedMap<Integer, Integer> head = new TreeMap<>(Map.of(1, 2)).headMap(3);
+        final Set<Cell> crowded = new HashSet<>();
     }
 
     @Test
@@ -183,7 +192,7 @@ class MovedJavaTest
     }
 
     @Test
-    void shouldWriteThroughASublistAndKeepAStaleOneStale()
+    void shouldWriteThroughNestedSublistsBesideAStaleOne()
     {
         final List<Integer> whole = numbers();
         final List<Integer> stale = whole.subList(0, 1);
@@ -262,6 +271,16 @@ class MovedJavaTest
 
         assertBehavesAlike(open, (it) -> Stream.generate(it::poll).limit(9).toList().toString());
         assertBehavesAlike(falling, (it) -> it.add(new Cell(3, 0)) + " " + it);
+    }
+
+    @Test
+    void shouldNameTheFieldOfAViewOrAnOrderThatItCannotKeep()
+    {
+        final Odds odds = new Odds();
+        IntStream.range(0, 20).forEach((i) -> odds.crowded.add(new Cell(i, -31 * i)));
+
+        assertBehavesAlike(odds, (it) -> it.range.last() + " " + it.head.firstKey() + " " + it.crowded.size());
+        Stream.of("range", "head", "crowded").forEach((it) -> assertTrue(Warnings.has("MovedJavaTest.Odds." + it), it));
     }
 
     @Test
