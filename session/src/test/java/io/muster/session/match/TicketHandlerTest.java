@@ -1,5 +1,7 @@
 package io.muster.session.match;
 
+import io.muster.codecs.AttachSeatDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -9,6 +11,7 @@ import io.muster.codecs.QueueState;
 import io.muster.codecs.SubmitTicketEncoder;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.TicketStatusDecoder;
+import io.muster.codecs.UserSeatedEncoder;
 import io.muster.codecs.WithdrawTicketDecoder;
 import io.muster.codecs.match.PlayerAttributes;
 import io.muster.session.RawPlayer;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import java.util.Arrays;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Matchmaking on the dispatchers and hooks of the agent. The simulation tests the rules of tickets. */
 class TicketHandlerTest
@@ -79,6 +83,30 @@ class TicketHandlerTest
         fixture.command();
 
         assertEquals(TicketState.SENT, submit(fixture.loggedIn(501)));
+    }
+
+    @Test
+    void shouldKeepAndAcceptTicketsOnASeatThatKeepsThem()
+    {
+        final RawPlayer other = fixture.loggedIn(501);
+        seatInArea(500);
+        seatInArea(501);
+
+        assertEquals(TicketState.SENT, submit(player));
+        assertEquals(TicketState.SENT, submit(other));
+        assertTrue(fixture.backend.packets.stream()
+            .noneMatch((packet) -> packet.templateId() == WithdrawTicketDecoder.TEMPLATE_ID));
+    }
+
+    /** Returns when the session node has attached the seat. */
+    private void seatInArea(final long userId)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        fixture.backend.packets.clear();
+        fixture.backend.enqueueEvent(buffer, new UserSeatedEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .userId(userId).eventSeq(1).instanceId(70).gameNodeId(8).keepsTicket(BooleanType.TRUE).encodedLength());
+        fixture.await(() -> fixture.backend.packets.stream()
+            .anyMatch((packet) -> packet.templateId() == AttachSeatDecoder.TEMPLATE_ID));
     }
 
     private void awaitWithdrawal()
