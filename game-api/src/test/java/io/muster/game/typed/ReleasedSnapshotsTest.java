@@ -85,8 +85,10 @@ class ReleasedSnapshotsTest
     @SuppressWarnings("unchecked")
     void shouldWriteAndReadTheBytesOfTheRelease() throws Exception
     {
+        // The games of the tests are in the package of the API, so their types list classes that the release lacks.
         final URL[] urls = { Path.of("releases/93ca4c75/muster-game-api.jar").toUri().toURL(),
-            getClass().getProtectionDomain().getCodeSource().getLocation() };
+            getClass().getProtectionDomain().getCodeSource().getLocation(),
+            TypedGame.class.getProtectionDomain().getCodeSource().getLocation() };
         try (URLClassLoader release = new URLClassLoader(urls, getClass().getClassLoader())
         {
             @Override
