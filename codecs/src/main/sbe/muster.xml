@@ -1321,6 +1321,7 @@
         <field name="instanceId" id="1" type="int64"/>
         <field name="wantsStandby" id="2" type="BooleanType" sinceVersion="5" description="TRUE if the game asks for a standby"/>
         <field name="edition" id="100" type="uint8" sinceVersion="7" description="The edition of the game, or 0"/>
+        <field name="graceSeconds" id="101" type="uint16" sinceVersion="7" description="The time for which a disconnected player keeps its seat, up to 3,600; 0 for master.grace"/>
     </sbe:message>
     <sbe:message name="InstanceNotStarted" id="61" semanticType="game>master" description="The instance could not be started">
         <field name="instanceId" id="1" type="int64"/>
@@ -1831,6 +1832,7 @@
         <field name="seatsTaken2" id="21" type="uint64" sinceVersion="2" description="Seats 128 to 191"/>
         <field name="seatsTaken3" id="22" type="uint64" sinceVersion="2" description="Seats 192 to 199"/>
         <field name="matchId" id="23" type="int64" sinceVersion="4" description="The match for which it was created, or 0"/>
+        <field name="graceSeconds" id="24" type="uint16" sinceVersion="7" description="From InstanceStarted"/>
     </sbe:message>
     <sbe:message name="UserRecord" id="153" semanticType="master>master" description="A player: identity, connection, seat and the latest reply that it has not acknowledged. Versions 0 and 1 store the last lost seat in the fields whose names begin with fact">
         <field name="userId" id="1" type="int64"/>
@@ -1845,7 +1847,7 @@
         <field name="replyInstanceId" id="10" type="int64" description="The instance that the user has joined or left"/>
         <field name="factSeq" id="11" type="int64" description="The event number of a Resync that the player has not received, or 0. Versions 0 and 1: the event number of the last lost seat"/>
         <field name="factInstanceId" id="12" type="int64" description="The last request before that Resync. Versions 0 and 1: the instance of the lost seat"/>
-        <field name="nodeId" id="13" type="int32" description="The session node, or -1 while detached"/>
+        <field name="nodeId" id="13" type="int32" description="The session node, or -1 while detached. From version 7 on, -2 for a seat with its own grace time, and -3 for such a user after master.grace"/>
         <field name="attachment" id="14" type="int32" description="The number of times that the user was attached"/>
         <field name="replyNodeId" id="15" type="int32" description="The lower half of the event number of the reply. Versions 0 and 1: a node"/>
         <field name="replyGameType" id="16" type="int32" description="The lower half: the number of a GameTypeRecord. The upper half, from version 5 on: a tag of the latest OfferSeat"/>

@@ -58,7 +58,7 @@ final class GameNodeLoad implements LinkListener
 
     private void on(final StartInstanceDecoder event)
     {
-        instanceStarted.wrapAndApplyHeader(command, 0, headerEncoder).instanceId(event.instanceId());
+        instanceStarted.wrapAndApplyHeader(command, 0, headerEncoder).instanceId(event.instanceId()).graceSeconds(0);
         send(instanceStarted.encodedLength());
     }
 

@@ -58,6 +58,8 @@ public enum Capability
     READ_ONLY_COLLECTIONS(7),
     /** Groups that travel all or none, tickets and rooms from an area, and parties that meet in one layer. */
     GROUP_TRAVEL(7),
+    /** Games that keep the seats of disconnected players for a time of their own. */
+    GAME_GRACE_TIMES(7),
 
     /** Checks that keep deleted and invented accounts out of guilds and leaderboards. */
     CHECKED_ACCOUNTS(7);

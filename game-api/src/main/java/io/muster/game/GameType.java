@@ -26,6 +26,9 @@ public interface GameType
     /** Upper limit of {@link #startTimeoutMs}: ten minutes. */
     int START_TIMEOUT_MS_MAX = 600_000;
 
+    /** Upper limit of {@link #graceSeconds}: one hour. */
+    int GRACE_SECONDS_MAX = 3_600;
+
     /** Maximum number of {@link #collections}. */
     int COLLECTIONS_MAX = 16;
 
@@ -75,6 +78,15 @@ public interface GameType
     default int startTimeoutMs()
     {
         return 10_000;
+    }
+
+    /**
+     * Returns the time for which a disconnected player keeps its seat, up to {@link #GRACE_SECONDS_MAX}; or 0 for the
+     * setting {@code master.grace}. That setting still holds for spectators, parties and presence.
+     */
+    default int graceSeconds()
+    {
+        return 0;
     }
 
     /**

@@ -105,7 +105,7 @@ final class HistoryGame implements LinkListener
 
     private void on(final StartInstanceDecoder event)
     {
-        instanceStarted.wrapAndApplyHeader(command, 0, headerEncoder).instanceId(event.instanceId());
+        instanceStarted.wrapAndApplyHeader(command, 0, headerEncoder).instanceId(event.instanceId()).graceSeconds(0);
         send(instanceStarted.encodedLength());
     }
 

@@ -35,6 +35,8 @@ public final class GameTypeValidator
             subject + " must allow inputs of 1 to " + GameType.INPUT_BYTES_MAX + " bytes");
         require(isWithin(type.startTimeoutMs(), GameType.START_TIMEOUT_MS_MAX),
             subject + " must have a start timeout of 1 to " + GameType.START_TIMEOUT_MS_MAX + " ms");
+        require(type.graceSeconds() >= 0 && type.graceSeconds() <= GameType.GRACE_SECONDS_MAX,
+            subject + " must have a grace time of 0 to " + GameType.GRACE_SECONDS_MAX + " s");
         checkCollections(type, subject);
         require(type.tradableAssets() != null && type.tradableAssets().stream()
             .allMatch((it) -> it != null && !it.isEmpty() && GameWrite.isShortText(it)),

@@ -34,6 +34,9 @@ public @interface Rules
     /** False if only queues and areas create instances. */
     boolean playersMayCreate() default true;
 
+    /** The time for which a disconnected player keeps its seat, up to an hour; 0 for {@code master.grace}. */
+    int graceSeconds() default 0;
+
     boolean wantsStandby() default true;
 
     /** True if an instance survives a kill of its node and a power cut. Its outputs then wait for the disk. */

@@ -26,10 +26,12 @@ import io.muster.codecs.seat.Causes;
 import io.muster.game.AttributeSchema;
 import io.muster.game.Destination;
 import io.muster.game.GameParameters;
+import io.muster.game.GameType;
 import io.muster.game.InstanceDescription;
 import io.muster.game.NewInstance;
 import io.muster.game.TransferTarget;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.runner.Editions;
 import io.muster.game.runner.GameRoom;
 import io.muster.game.runner.GameRunner;
 import org.agrona.DirectBuffer;
@@ -200,10 +202,11 @@ public final class MasterPublisher
         send(incarnation, length);
     }
 
-    public void instanceStarted(final long instanceId, final boolean wantsStandby, final int edition)
+    public void instanceStarted(final long instanceId, final boolean wantsStandby, final GameType type)
     {
         instanceStarted.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
-            .wantsStandby(wantsStandby ? BooleanType.TRUE : BooleanType.FALSE).edition((short)edition);
+            .wantsStandby(wantsStandby ? BooleanType.TRUE : BooleanType.FALSE)
+            .edition((short)Editions.of(type.getClass())).graceSeconds(type.graceSeconds());
         send(instanceStarted.encodedLength());
     }
 

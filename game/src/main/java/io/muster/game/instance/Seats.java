@@ -3,6 +3,7 @@ package io.muster.game.instance;
 import io.muster.codecs.AttachSeatDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.game.output.KeptBroadcasts;
+import io.muster.game.output.OutputLimits;
 import io.muster.game.output.UnackedStates;
 import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameSetup;
@@ -32,6 +33,7 @@ final class Seats
     final UnackedStates broadcasts;
     final KeptBroadcasts kept;
     private final InstanceHost host;
+    private final OutputLimits limits;
     private int places;
     private boolean mayHaveUnacked;
 
@@ -39,9 +41,10 @@ final class Seats
     {
         this.host = host;
         seatsMax = setup.seatsMax();
+        limits = host.limits().outputs().forGrace(setup.type().graceSeconds());
         roomCode = setup.origin().code().isEmpty() ? Keyword.NONE : Keyword.of(setup.origin().code());
         broadcasts = new UnackedStates(host.pool());
-        kept = new KeptBroadcasts(host.pool(), host.limits().outputs().bytesMax());
+        kept = new KeptBroadcasts(host.pool(), limits.bytesMax());
         seats = new Seat[setup.placesMax()];
         spectators = seats.length == seatsMax ? null : new Long2ObjectHashMap<>();
         while (places < seatsMax)
@@ -52,7 +55,7 @@ final class Seats
 
     private void addPlace()
     {
-        seats[places] = new Seat(places, places >= seatsMax, host.pool(), host.limits().outputs(), broadcasts, kept);
+        seats[places] = new Seat(places, places >= seatsMax, host.pool(), limits, broadcasts, kept);
         places++;
     }
 

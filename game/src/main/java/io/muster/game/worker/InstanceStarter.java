@@ -14,7 +14,6 @@ import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.TickWheel;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.log.LogWriter;
-import io.muster.game.runner.Editions;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.PreparedGame;
 import io.muster.game.standby.Standbys;
@@ -160,8 +159,7 @@ final class InstanceStarter
         {
             instances.add(instance, wheel);
             host.counters().instancesStarted.increment();
-            host.master().instanceStarted(
-                instanceId, instances.wantsStandby(instance), Editions.of(instance.type().getClass()));
+            host.master().instanceStarted(instanceId, instances.wantsStandby(instance), instance.type());
             instance.describeAccess();
             standbys.onStarted(instance, nowNs);
         }

@@ -32,6 +32,21 @@ class DisconnectedPlayersTest
     }
 
     @Test
+    void shouldBufferMoreOutputsForALongerGraceTime()
+    {
+        fixture.scriptedGames.graceSeconds = 60;
+        begin(7, 1);
+        causeOutputs(7, 1, 1, 10);
+        disconnect(7, 1);
+        causeOutputs(7, 1, 11, 10);
+        causeOutputs(7, 1, 21, 11);
+        assertEquals(1, fixture.counted.seatsTaken.get());
+
+        causeOutputs(7, 1, 32, 1);
+        assertEquals(0, fixture.counted.seatsTaken.get());
+    }
+
+    @Test
     void shouldLimitTheMemoryOfAllAndRecoverIt()
     {
         int refused = 0;

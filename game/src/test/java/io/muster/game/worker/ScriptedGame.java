@@ -24,6 +24,13 @@ public final class ScriptedGame implements Game
     public static final class Type implements GameType
     {
         public final List<ScriptedGame> created = new ArrayList<>();
+        public int graceSeconds;
+
+        @Override
+        public int graceSeconds()
+        {
+            return graceSeconds;
+        }
 
         @Override
         public String name()

@@ -481,7 +481,7 @@ public final class Engine
         parties.skipIds(IDS_SKIPPED);
         savedGames.onRestore();
         // Their keys are invalid, and their grace time would only begin with the next session node.
-        directories.users().visitDetachedSince(Long.MAX_VALUE, users::remove);
+        users.graceTimes().endAll();
         for (final Table table : List.of(directories.users().table(), directories.instances().table()))
         {
             table.restoreNextId(table.nextId() + IDS_SKIPPED);

@@ -379,7 +379,13 @@ public final class BatchBuilder
     /** Adds an InstanceStarted. */
     public BatchBuilder started(final long instanceId)
     {
-        instanceStarted.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).edition((short)0);
+        return startedWithGrace(instanceId, 0);
+    }
+
+    public BatchBuilder startedWithGrace(final long instanceId, final int graceSeconds)
+    {
+        instanceStarted.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).edition((short)0)
+            .graceSeconds(graceSeconds);
         return add(instanceStarted.encodedLength());
     }
 

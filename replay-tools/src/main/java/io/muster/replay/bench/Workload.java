@@ -131,7 +131,7 @@ public final class Workload
         enterAll(GAME_NODE, 2 * INSTANCES);
         for (int i = 0; i < INSTANCES; i++)
         {
-            started.wrapAndApplyHeader(command, 0, header).instanceId(instances + 1 + i);
+            started.wrapAndApplyHeader(command, 0, header).instanceId(instances + 1 + i).graceSeconds(0);
             put(started.encodedLength());
             accept(first, i, 0);
         }

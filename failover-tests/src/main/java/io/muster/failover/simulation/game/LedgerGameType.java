@@ -26,6 +26,7 @@ public final class LedgerGameType implements GameType
     private final SimulationCounters counters;
     private final SentBeforeClosedArrives arrivals;
     private boolean isFaultless;
+    private int graceSeconds;
     private long version;
     private LongConsumer onRestore = (writer) -> {};
 
@@ -51,6 +52,18 @@ public final class LedgerGameType implements GameType
     public void resumeFaults()
     {
         isFaultless = false;
+    }
+
+    /** Sets the grace time of the instances that start from now on. */
+    public void setGraceSeconds(final int seconds)
+    {
+        graceSeconds = seconds;
+    }
+
+    @Override
+    public int graceSeconds()
+    {
+        return graceSeconds;
     }
 
     /** Names the version that snapshots carry. @param receiver gets the version of each snapshot that is restored. */

@@ -56,6 +56,7 @@ final class ModelCommands
     private final UserLeaveDecoder userLeave = new UserLeaveDecoder();
     private final UserRequestDecoder userRequest = new UserRequestDecoder();
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
+    private final InstanceStartedDecoder started = new InstanceStartedDecoder();
     private final InstanceNotStartedDecoder notStarted = new InstanceNotStartedDecoder();
     private final DescribeInstanceDecoder describe = new DescribeInstanceDecoder();
 
@@ -83,7 +84,8 @@ final class ModelCommands
             case UserRequestDecoder.TEMPLATE_ID ->
                 request(from, userRequest.wrapAndApplyHeader(buffer, offset, header));
             case UserAckDecoder.TEMPLATE_ID -> acknowledge(from, buffer.getLong(at), second(buffer, at));
-            case InstanceStartedDecoder.TEMPLATE_ID -> requests.started(from, buffer.getLong(at));
+            case InstanceStartedDecoder.TEMPLATE_ID -> requests.started(
+                from, buffer.getLong(at), started.wrapAndApplyHeader(buffer, offset, header).graceSeconds());
             case InstanceNotStartedDecoder.TEMPLATE_ID -> requests.notStarted(
                 from, buffer.getLong(at), notStarted.wrapAndApplyHeader(buffer, offset, header).code());
             case InstanceOverDecoder.TEMPLATE_ID ->

@@ -41,10 +41,9 @@ final class ModelDeadlines
         }
         for (final ModelUser user : new ArrayList<>(model.detached))
         {
-            if (model.nowMs - user.detachedMs >= model.settings.graceMs() &&
-                (model.featureLevel < Capability.KEPT_PLACES.level() || nodes.sessionNodesUp() > 0))
+            if (model.featureLevel < Capability.KEPT_PLACES.level() || nodes.sessionNodesUp() > 0)
             {
-                users.remove(user);
+                enforce(user);
             }
         }
         for (final ModelInstance instance : new ArrayList<>(model.instances.values()))
@@ -77,6 +76,22 @@ final class ModelDeadlines
             model.nodes.values().stream().filter((node) -> node.isSuspended &&
                 (node.isStopped() || node.instances.values().stream().anyMatch((it) -> it.isDurable))).forEach((node) ->
                 node.lastContactMs = Math.max(node.lastContactMs, model.nowMs - model.settings.leaseMs()));
+        }
+    }
+
+    private void enforce(final ModelUser user)
+    {
+        final long awayMs = model.nowMs - user.detachedMs;
+        final long seatGraceMs = user.isSeated() && !user.isSpectator() ? user.instance.graceMs : 0;
+        if (awayMs >= Math.max(seatGraceMs, model.settings.graceMs()))
+        {
+            users.remove(user);
+        }
+        else if (seatGraceMs != 0 && awayMs >= seatGraceMs)
+        {
+            final long instanceId = user.instance.id;
+            users.vacate(user, SeatReason.USER_GONE);
+            users.sendClosed(user, instanceId, SeatReason.USER_GONE, 0);
         }
     }
 

@@ -24,6 +24,8 @@ public final class ModelInstance
     ModelNode node;
     boolean isRunning;
     boolean isDurable;
+    /** 0 for the general grace time. */
+    long graceMs;
     /** True if only a match may seat players here. */
     boolean isReserved;
     /** Null unless a player has created the instance at the level of rooms. */

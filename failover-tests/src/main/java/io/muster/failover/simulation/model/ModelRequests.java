@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.OfferSeatEncoder;
@@ -14,6 +15,7 @@ import io.muster.codecs.UserSeatedEncoder;
 import io.muster.codecs.UserUnseatedEncoder;
 import io.muster.codecs.seat.Causes;
 import io.muster.failover.simulation.event.EventFields;
+import io.muster.game.GameType;
 import io.muster.master.engine.settings.FeatureLevel;
 
 import java.nio.charset.StandardCharsets;
@@ -183,12 +185,16 @@ final class ModelRequests
             (offerSeq < 0 || user.offerSeq < 0 || offerSeq == user.offerSeq) ? user : null;
     }
 
-    void started(final ModelNode from, final long instanceId)
+    void started(final ModelNode from, final long instanceId, final int graceSeconds)
     {
         final ModelInstance instance = hosted(from, instanceId);
         if (instance != null && !instance.isRunning)
         {
             instance.isRunning = true;
+            if (model.featureLevel >= Capability.GAME_GRACE_TIMES.level() && graceSeconds <= GameType.GRACE_SECONDS_MAX)
+            {
+                instance.graceMs = graceSeconds * 1_000L;
+            }
             instance.users.stream().map(ModelUser::group).distinct().toList().forEach(this::seatIfAccepted);
         }
     }

@@ -267,7 +267,7 @@ final class RandomCommands
                 .instanceId(instanceId).userId(userId).eventSeq(offerSeq(userId)).reason(SeatReason.REMOVED_BY_GAME)
                 .text("").limit();
             case 7, 8, 9, 10, 11 -> new InstanceStartedEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .instanceId(instanceId).limit();
+                .instanceId(instanceId).graceSeconds(0).limit();
             default -> new SeatAcceptedEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .instanceId(instanceId).userId(userId).eventSeq(offerSeq(userId)).limit();
         });

@@ -193,6 +193,7 @@ final class TypeSource
         add.accept("boolean usesStore", rules.usesStore() + " || !collections().isEmpty()");
         add.accept("boolean requiresAccount", rules.requiresAccount());
         add.accept("boolean playersMayCreate", rules.playersMayCreate());
+        add.accept("int graceSeconds", rules.graceSeconds());
         add.accept("boolean wantsStandby", rules.wantsStandby());
         add.accept("boolean isDurable", rules.durable());
         final String spectators = Rules.Spectators.class.getCanonicalName();

@@ -10,7 +10,7 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.event.GameEvents;
-import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.feature.SeatFeature;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.ClusterSettings;
@@ -21,7 +21,7 @@ import io.muster.master.engine.suspension.Suspensions;
 import java.util.function.IntConsumer;
 
 /** Applies everything that is due at a tick, in a fixed order: leases, grace times and start timeouts. */
-public final class Deadlines implements Feature
+public final class Deadlines implements SeatFeature
 {
     private static final int CROWD_USERS = 1_000;
     private static final long CROWD_MS = 5_000;
@@ -32,7 +32,7 @@ public final class Deadlines implements Feature
     private final Suspensions suspensions;
     private final LogClock clock;
     private final ClusterSettings settings;
-    private final IntConsumer removeUser;
+    private final GraceTimes graceTimes;
     private final IntConsumer abandon;
 
     public Deadlines(
@@ -49,7 +49,7 @@ public final class Deadlines implements Feature
         this.suspensions = suspensions;
         this.clock = clock;
         settings = directories.settings();
-        removeUser = userCommands::remove;
+        graceTimes = userCommands.graceTimes();
         abandon = (instance) ->
         {
             if (clock.nowMs() - directories.instances().createdMs(instance) >= startTimeoutMsOf(instance))
@@ -68,10 +68,16 @@ public final class Deadlines implements Feature
         expireLeases(nowMs - times.leaseMs());
         if (!settings.level().has(Capability.KEPT_PLACES) || hasSessionNodeBeside(null))
         {
-            directories.users().visitDetachedSince(nowMs - times.graceMs(), removeUser);
+            graceTimes.expire();
         }
         directories.instances().visitStartingSince(nowMs, abandon);
         nodeCommands.declareOverflowedDown();
+    }
+
+    @Override
+    public void onSeated(final int user)
+    {
+        graceTimes.onChanged(user);
     }
 
     /** No player could return while no session node was up, so each grace time begins again with the first node. */
@@ -97,7 +103,8 @@ public final class Deadlines implements Feature
     /** The players of a node all return at once, and the last of them must not lose their seats in that queue. */
     private long crowdMs()
     {
-        return Math.min(CROWD_MAX_MS, directories.users().countDetached() / CROWD_USERS * CROWD_MS);
+        final int returning = directories.users().countDetached() - directories.users().countLapsed();
+        return Math.min(CROWD_MAX_MS, returning / CROWD_USERS * CROWD_MS);
     }
 
     private boolean hasSessionNodeBeside(final Node excluded)

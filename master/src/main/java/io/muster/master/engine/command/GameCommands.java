@@ -1,5 +1,6 @@
 package io.muster.master.engine.command;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
@@ -46,6 +47,10 @@ public final class GameCommands
         final int instance = instanceOf(from, command.instanceId());
         if (instance != InstanceDirectory.NONE && !instances.isRunning(instance))
         {
+            if (level.has(Capability.GAME_GRACE_TIMES))
+            {
+                instances.setGraceSeconds(instance, command.graceSeconds());
+            }
             seats.run(instance);
         }
     }

@@ -39,6 +39,7 @@ public final class UserCommands
     private final SeatAssigner seats;
     private final Kicks kicks;
     private final UserPlaces places;
+    private final GraceTimes graceTimes;
     private final UserEvents userEvents;
     private final MailboxEvents mailboxes;
     private final LogClock clock;
@@ -61,6 +62,7 @@ public final class UserCommands
         this.seats = seats;
         this.kicks = kicks;
         places = new UserPlaces(directories);
+        graceTimes = new GraceTimes(directories, events, seats, features, clock, this::remove);
         userEvents = events.users();
         this.clock = clock;
     }
@@ -338,6 +340,13 @@ public final class UserCommands
     {
         features.onUserDetached(user);
         users.detach(user, clock.nowMs());
+        graceTimes.onChanged(user);
+    }
+
+    /** Returns the waits for detached users. */
+    public GraceTimes graceTimes()
+    {
+        return graceTimes;
     }
 
     /** Removes a user, which frees its seat and its name. */

@@ -103,6 +103,18 @@ public final class InstanceDirectory
         slab.put(instance, InstanceFields.MATCH, matchId);
     }
 
+    /** Sets the grace time of the players. A value above an hour, such as that of an older node, means none. */
+    public void setGraceSeconds(final int instance, final int seconds)
+    {
+        slab.put(instance, InstanceFields.GRACE_SECONDS, seconds > InstanceFields.GRACE_SECONDS_MAX ? 0 : seconds);
+    }
+
+    /** Returns the time for which a detached player keeps its seat, or 0 for the general grace time. */
+    public long graceMs(final int instance)
+    {
+        return slab.get(instance, InstanceFields.GRACE_SECONDS) * 1_000;
+    }
+
     /** Returns the match for which an instance was created, or 0. */
     public long matchId(final int instance)
     {

@@ -67,6 +67,11 @@ public final class InstanceFields
         INSTANCES.internal("seats-taken3", InstanceRecordDecoder.seatsTaken3EncodingOffset(), Long.BYTES));
     static final Field MATCH = INSTANCES.internal("match", InstanceRecordDecoder.matchIdEncodingOffset(), Long.BYTES);
 
+    static final int GRACE_SECONDS_MAX = 3_600;
+    /** The grace time of the game's players, or 0 for the general one. */
+    static final Field GRACE_SECONDS =
+        INSTANCES.internal("grace-seconds", InstanceRecordDecoder.graceSecondsEncodingOffset(), Short.BYTES);
+
     private InstanceFields()
     {
     }

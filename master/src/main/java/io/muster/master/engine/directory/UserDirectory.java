@@ -25,7 +25,12 @@ public final class UserDirectory
     /** The result if there is no user. */
     public static final int NONE = Slab.NONE;
 
-    private static final long DETACHED = -1;
+    /** Detached users are in three groups of the index of nodes. This group is in the order of detachment. */
+    private static final int DETACHED = -1;
+    /** Those that have had a seat with a grace time of its own since they were detached. */
+    private static final int TIMED = -2;
+    /** Those that are past the general grace time, and exist only for their seats. */
+    private static final int LAPSED = -3;
 
     private final Table table;
     private final Slab slab;
@@ -158,6 +163,29 @@ public final class UserDirectory
         slab.put(user, UserFields.DETACHED_MS, nowMs);
     }
 
+    /** Takes a detached user out of the order of detachment, because its seat has a grace time of its own. */
+    public void beginOwnGrace(final int user)
+    {
+        if (slab.get(user, UserFields.NODE) == DETACHED)
+        {
+            table.put(user, UserFields.NODE, TIMED);
+        }
+    }
+
+    /** Marks a detached user that is past the general grace time. The mark ends when the user is attached. */
+    public void lapse(final int user)
+    {
+        check(isDetached(user), "user is attached");
+
+        table.put(user, UserFields.NODE, LAPSED);
+    }
+
+    /** True if the user exists only for its seat. Other players see it as offline. */
+    public boolean isLapsed(final int user)
+    {
+        return slab.get(user, UserFields.NODE) == LAPSED;
+    }
+
     private void leaveNode(final int user)
     {
         if (!isDetached(user))
@@ -258,7 +286,13 @@ public final class UserDirectory
     /** Returns the number of detached users. */
     public int countDetached()
     {
-        return byNode.count(DETACHED);
+        return byNode.count(DETACHED) + byNode.count(TIMED) + countLapsed();
+    }
+
+    /** Returns the number of the detached users that have lapsed. */
+    public int countLapsed()
+    {
+        return byNode.count(LAPSED);
     }
 
     /** Returns the user with an id, or {@link #NONE}. */
@@ -318,13 +352,45 @@ public final class UserDirectory
     /** Lets the grace time of no detached user begin before a time, which may be in the future. Their order stays. */
     public void restartGrace(final long beginMs)
     {
-        for (int user = byNode.first(DETACHED); user != NONE; user = byNode.next(user))
+        for (int group = DETACHED; group >= LAPSED; group--)
         {
-            slab.put(user, UserFields.DETACHED_MS, Math.max(beginMs, detachedMs(user)));
+            for (int user = byNode.first(group); user != NONE; user = byNode.next(user))
+            {
+                slab.put(user, UserFields.DETACHED_MS, Math.max(beginMs, detachedMs(user)));
+            }
         }
     }
 
-    /** Visits the users that were detached up to a time, in the order of detachment. The visitor may remove them. */
+    /**
+     * Visits the users of {@link #beginOwnGrace}, which are in no order of time. If there are more than the limit, the
+     * next call continues with the others. The visitor may remove a user, or let it lapse.
+     *
+     * @param usersMax of those that have lapsed, and of the others.
+     */
+    public void visitWithOwnGrace(final int usersMax, final IntConsumer visitor)
+    {
+        for (int group = LAPSED; group <= TIMED; group++)
+        {
+            final boolean takesTurns = byNode.count(group) > usersMax;
+            int user = byNode.first(group);
+            for (int left = usersMax; left > 0 && user != NONE; left--)
+            {
+                final int next = byNode.next(user);
+                if (takesTurns)
+                {
+                    table.put(user, UserFields.NODE, 0);
+                    table.put(user, UserFields.NODE, group);
+                }
+                visitor.accept(user);
+                user = next;
+            }
+        }
+    }
+
+    /**
+     * Visits the users that were detached up to a time, in the order of detachment, but none of {@link #beginOwnGrace}.
+     * The visitor may remove them.
+     */
     public void visitDetachedSince(final long detachedMs, final IntConsumer visitor)
     {
         int user = byNode.first(DETACHED);
@@ -351,7 +417,7 @@ public final class UserDirectory
     /** Returns the id of the session node; undefined while the user is detached. */
     public int nodeId(final int user)
     {
-        return (int)slab.get(user, UserFields.NODE);
+        return Math.max(DETACHED, (int)slab.get(user, UserFields.NODE));
     }
 
     /** True if the user is detached. */

@@ -28,7 +28,7 @@ public final class UserFields
     /** The name, unique among existing users. */
     public static final Field NAME = USERS.text(
         "name", UserRecordDecoder.nameEncodingOffset(), UserRecordDecoder.nameEncodingLength(), UNIQUE_TEXT);
-    /** The session node's id, or -1 while the user is detached. */
+    /** The session node's id, or a negative number while the user is detached. */
     public static final Field NODE =
         USERS.number("node", UserRecordDecoder.nodeIdEncodingOffset(), Integer.BYTES, GROUP);
     /** The instance where the user has a seat. */

@@ -106,6 +106,14 @@ public interface Feature
     {
     }
 
+    /**
+     * A user has been detached for {@code master.grace}, and stays only because its game keeps the seat for longer. For
+     * other players the user is gone. It may return, and may be sent messages.
+     */
+    default void onUserLapsed(final int user)
+    {
+    }
+
     /** A user is about to be removed. The user has no seat and no mailbox any more, so send it nothing. */
     default void onUserRemoved(final int user)
     {

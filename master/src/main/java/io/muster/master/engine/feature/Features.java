@@ -197,6 +197,15 @@ public final class Features implements SeatFeature
     }
 
     @Override
+    public void onUserLapsed(final int user)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onUserLapsed(user);
+        }
+    }
+
+    @Override
     public void onUserRemoved(final int user)
     {
         for (final Feature feature : features)

@@ -2,6 +2,7 @@ package io.muster.master.engine.friend;
 
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
@@ -98,6 +99,21 @@ public final class PresenceChanges implements SeatFeature
     public void onStatusChanged(final int user)
     {
         add(user);
+    }
+
+    @Override
+    public void onUserLapsed(final int user)
+    {
+        add(user);
+    }
+
+    @Override
+    public void onUserAttached(final int user, final Node session)
+    {
+        if (users.isLapsed(user))
+        {
+            add(user);
+        }
     }
 
     @Override

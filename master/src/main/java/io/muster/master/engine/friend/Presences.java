@@ -24,8 +24,8 @@ import io.muster.master.engine.table.TableDefinition;
 import java.util.List;
 
 /**
- * The presence of accounts. It follows from the user directory, so a user that is detached for the grace time is still
- * online. Only the statuses away and invisible are stored. Invisible outlasts a logout, because the account would
+ * The presence of accounts. It follows from the user directory, so a user that is detached for {@code master.grace} is
+ * still online. Only the statuses away and invisible are stored. Invisible outlasts a logout, because the account would
  * otherwise be seen at each login.
  */
 public final class Presences implements Feature
@@ -68,7 +68,7 @@ public final class Presences implements Feature
     {
         final int user = users.byAccount(accountId);
         final PresenceState status = statusOf(accountId);
-        if (user == UserDirectory.NONE || status == PresenceState.INVISIBLE)
+        if (user == UserDirectory.NONE || users.isLapsed(user) || status == PresenceState.INVISIBLE)
         {
             return PresenceState.OFFLINE;
         }

@@ -280,6 +280,12 @@ public final class Guilds implements SeatFeature
     }
 
     @Override
+    public void onUserLapsed(final int user)
+    {
+        states.onChange(user);
+    }
+
+    @Override
     public void onUserRemoved(final int user)
     {
         final int guild = guilds.isUnused() ? GuildDirectory.NONE : guilds.byId(members.guildOf(users.accountId(user)));

@@ -65,6 +65,12 @@ public final class MovedUsers implements Feature
     }
 
     @Override
+    public void onUserLapsed(final int user)
+    {
+        onUserRemoved(user); // A drain does not wait for the grace time of a game.
+    }
+
+    @Override
     public void onUserRemoved(final int user)
     {
         final long movedBy = movedBy(user);

@@ -65,7 +65,8 @@ final class Invitations
         {
             return RefusalCode.ALREADY_IN_PARTY;
         }
-        if (user == UserDirectory.NONE || users.accountId(user) != 0 && presences.isInvisible(users.accountId(user)))
+        if (user == UserDirectory.NONE || users.isLapsed(user) ||
+            users.accountId(user) != 0 && presences.isInvisible(users.accountId(user)))
         {
             return RefusalCode.USER_UNKNOWN;
         }

@@ -63,7 +63,7 @@ final class Membership
     /** Removes a member. @param change LEFT, KICKED, or GONE for a user that is about to be removed. */
     void remove(final int user, final int party, final PartyChange change)
     {
-        final boolean isGone = change == PartyChange.GONE;
+        final boolean isGone = change == PartyChange.GONE && !users.isLapsed(user); // A lapsed user may return.
         tickets.end(party, RefusalCode.PARTY_CHANGED, isGone ? user : UserDirectory.NONE);
         members.remove(members.of(user));
         parties.joinData.remove(user);

@@ -305,6 +305,16 @@ public final class Parties implements SeatFeature
     }
 
     @Override
+    public void onUserLapsed(final int user)
+    {
+        final int party = parties.of(user);
+        if (party != PartyDirectory.NONE)
+        {
+            membership.remove(user, party, PartyChange.GONE);
+        }
+    }
+
+    @Override
     public void onUserRemoved(final int user)
     {
         final int party = parties.of(user);
