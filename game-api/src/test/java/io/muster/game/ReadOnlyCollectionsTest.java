@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A typed game that only reads the bag, beside a service on the same store. */
+/** A typed game that only reads the belt, beside a service on the same store. */
 class ReadOnlyCollectionsTest
 {
     private static final long ANN = 7;
@@ -28,12 +28,12 @@ class ReadOnlyCollectionsTest
     private final TypedRehearsal<MarketSquare.Square> town = new TypedRehearsal<>(new MarketSquareType(), game);
 
     @Saved
-    record Bag(int sword)
+    record Belt(int sword)
     {
     }
 
     @Saved
-    record Hero(int fame)
+    record Renown(int fame)
     {
     }
 
@@ -49,18 +49,18 @@ class ReadOnlyCollectionsTest
 
         static List<Class<?>> saved()
         {
-            return List.of(Hero.class);
+            return List.of(Renown.class);
         }
 
         static List<Class<?>> savedReadOnly()
         {
-            return List.of(Bag.class);
+            return List.of(Belt.class);
         }
 
         @Override
         public void documentChanged(final int seat, final DocumentChange change)
         {
-            state.sword = change.load(Bag.class).sword();
+            state.sword = change.load(Belt.class).sword();
             state.changes++;
         }
 
@@ -73,7 +73,7 @@ class ReadOnlyCollectionsTest
         @Input
         void steal(final int seat)
         {
-            stage.save(stage.player(seat), new Bag(9));
+            stage.save(stage.player(seat), new Belt(9));
         }
     }
 
@@ -92,11 +92,11 @@ class ReadOnlyCollectionsTest
         town.tick();
 
         assertEquals(List.of(2, 1), List.of(town.state().sword, town.state().changes));
-        assertEquals(new Bag(2), stageOf(game).account(0).load(Bag.class));
+        assertEquals(new Belt(2), stageOf(game).account(0).load(Belt.class));
         assertSame(ann, stageOf(game).player(0));
-        assertEquals(new Bag(0), ann.account().load(Bag.class));
+        assertEquals(new Belt(0), ann.account().load(Belt.class));
 
-        game.store().preset(ANN, Change.delete("bag", Saved.MAIN));
+        game.store().preset(ANN, Change.delete("belt", Saved.MAIN));
         town.tick();
         assertEquals(List.of(0, 2), List.of(town.state().sword, town.state().changes));
     }
@@ -106,35 +106,35 @@ class ReadOnlyCollectionsTest
     {
         buy(1);
         assertEquals("DOCUMENT_IN_PLAY",
-            assertThrows(CallRefusal.class, () -> shop.run(ANN, (call) -> call.save(new Hero(1)))).code());
+            assertThrows(CallRefusal.class, () -> shop.run(ANN, (call) -> call.save(new Renown(1)))).code());
 
-        stageOf(game).save(stageOf(game).player(0), new Hero(2));
-        assertEquals(new Hero(2), game.store().account(ANN).load(Hero.class));
+        stageOf(game).save(stageOf(game).player(0), new Renown(2));
+        assertEquals(new Renown(2), game.store().account(ANN).load(Renown.class));
     }
 
     @Test
     void shouldStoreAWriteOnlyIfTheRequiredDocumentIsUnchanged()
     {
-        assertEquals(Cause.NONE, pay(stageOf(game).account(0).unchanged(Bag.class)));
+        assertEquals(Cause.NONE, pay(stageOf(game).account(0).unchanged(Belt.class)));
         buy(1);
-        assertEquals(Cause.VERSION_CONFLICT, pay(stageOf(game).account(0).unchanged(Bag.class)));
-        assertEquals(Cause.NONE, pay(stageOf(game).account(0).unchanged(Bag.class)));
-        assertEquals(Cause.WRITE_MALFORMED, pay(Change.require("bag", Saved.MAIN, Change.ANY_VERSION)));
+        assertEquals(Cause.VERSION_CONFLICT, pay(stageOf(game).account(0).unchanged(Belt.class)));
+        assertEquals(Cause.NONE, pay(stageOf(game).account(0).unchanged(Belt.class)));
+        assertEquals(Cause.WRITE_MALFORMED, pay(Change.require("belt", Saved.MAIN, Change.ANY_VERSION)));
 
         assertEquals(2, game.store().account(ANN).balance("gold"));
-        assertEquals(new Bag(1), game.store().account(ANN).load(Bag.class));
+        assertEquals(new Belt(1), game.store().account(ANN).load(Belt.class));
     }
 
     @Test
     void shouldNameAWriteToAReadOnlyCollectionAndAConditionOnAHeldCollection()
     {
-        final Change condition = stageOf(game).account(0).unchanged(Hero.class);
+        final Change condition = stageOf(game).account(0).unchanged(Renown.class);
         final String held = assertThrows(IllegalArgumentException.class, () -> pay(condition)).getMessage();
         town.input(0, "steal", Map.of());
         final String readOnly = assertThrows(IllegalArgumentException.class, town::tick).getMessage();
 
-        assertTrue(held.contains("holds the collection 'hero'"), held);
-        assertTrue(readOnly.contains("loads the collection 'bag' read-only"), readOnly);
+        assertTrue(held.contains("holds the collection 'renown'"), held);
+        assertTrue(readOnly.contains("loads the collection 'belt' read-only"), readOnly);
     }
 
     @Test
@@ -146,9 +146,9 @@ class ReadOnlyCollectionsTest
 
         final Rehearsal copy = game.restored();
 
-        assertEquals(new Bag(1), stageOf(copy).account(0).load(Bag.class));
+        assertEquals(new Belt(1), stageOf(copy).account(0).load(Belt.class));
         copy.tick();
-        assertEquals(new Bag(2), stageOf(copy).account(0).load(Bag.class));
+        assertEquals(new Belt(2), stageOf(copy).account(0).load(Belt.class));
     }
 
     @Test
@@ -166,17 +166,17 @@ class ReadOnlyCollectionsTest
     void shouldEndOnlyTheSeatWhoseDocumentBecomesUnreadable()
     {
         game.join(1, "bob", ANN + 1);
-        game.store().preset(ANN, Change.store("bag", Saved.MAIN, "{\"sword\": \"rusty\"}"));
+        game.store().preset(ANN, Change.store("belt", Saved.MAIN, "{\"sword\": \"rusty\"}"));
         town.tick();
 
         assertFalse(game.isTaken(0));
-        assertEquals("DOCUMENT_UNREADABLE bag/main", game.releaseText(0));
+        assertEquals("DOCUMENT_UNREADABLE belt/main", game.releaseText(0));
         assertTrue(game.isTaken(1));
     }
 
     private void buy(final int sword)
     {
-        shop.run(ANN, (call) -> call.save(new Bag(sword)));
+        shop.run(ANN, (call) -> call.save(new Belt(sword)));
     }
 
     private Cause pay(final Change condition)

@@ -22,18 +22,18 @@ class TownShopTest
         package games;
         import io.muster.game.service.*;
         @Service class Forge {
-            @Callable void buy(Call call, int sword) { call.save(new Plaza.Sheath(sword)); }
+            @Callable void buy(Call call, int sword) { call.save(new Smithy.Sheath(sword)); }
         }
         """;
 
     /** For each change the game grants an asset that names the change, if the document is as the game has got it. */
-    private static final String PLAZA = """
+    private static final String SMITHY = """
         package games;
         import io.muster.game.*;
         import io.muster.game.typed.*;
         import java.util.List;
-        @Rules(name = "plaza", seatsMax = 2, requiresAccount = true, format = 2)
-        public class Plaza extends TypedGame<Plaza.Square> {
+        @Rules(name = "smithy", seatsMax = 2, requiresAccount = true, format = 2)
+        public class Smithy extends TypedGame<Smithy.Square> {
             @Saved record Sheath(int sword) { }
             static class Square { int changes; int sword; }
             static List<Class<?>> savedReadOnly() { return List.of(Sheath.class); }
@@ -65,14 +65,14 @@ class TownShopTest
     @Test
     void shouldTellTheGameOfEachChangeAcrossAMoveAndReplayIt() throws Exception
     {
-        new StudioProject(operator.folder().resolve("plaza")).write("pom.xml", "<project/>")
-            .write("src/main/java/games/Forge.java", FORGE).write("src/main/java/games/Plaza.java", PLAZA);
-        operator.run("deploy plaza");
+        new StudioProject(operator.folder().resolve("smithy")).write("pom.xml", "<project/>")
+            .write("src/main/java/games/Forge.java", FORGE).write("src/main/java/games/Smithy.java", SMITHY);
+        operator.run("deploy smithy");
         try
         {
             players.await(() -> operator.run("services").contains("forge.buy"));
             final TestPlayer ada = players.login("Shopper", Credential.device(Credential.newDeviceSecret()));
-            ada.player().create("plaza", 0);
+            ada.player().create("smithy", 0);
             players.await(ada::isSeated, ada);
             final long instanceId = ada.player().instanceId();
 

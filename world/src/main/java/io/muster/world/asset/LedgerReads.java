@@ -22,7 +22,7 @@ public record LedgerReads(Store store, Outbox outbox)
 {
     private static final int PAGE_ENTRIES = LedgerReadEncoder.EntriesEncoder.countMaxValue();
 
-    private record Request(int nodeId, long id, long owner, long afterEntry, long afterVersion)
+    private record PageRequest(int nodeId, long id, long owner, long afterEntry, long afterVersion)
     {
     }
 
@@ -32,7 +32,7 @@ public record LedgerReads(Store store, Outbox outbox)
      */
     public void on(final ReadLedgerDecoder packet)
     {
-        final Request request = new Request(packet.nodeId(), packet.requestId(), packet.owner(),
+        final PageRequest request = new PageRequest(packet.nodeId(), packet.requestId(), packet.owner(),
             Math.max(0, packet.afterEntry()), packet.afterVersion());
         final Set<Long> collections = new TreeSet<>();
         packet.collections().forEach((it) -> collections.add(it.collection()));
@@ -53,7 +53,7 @@ public record LedgerReads(Store store, Outbox outbox)
 
     /** @param newest the last entries of the ledger that have been read. */
     private void readPage(
-        final Request request, final long last, final List<LedgerEntry> newest, final List<Document> documents)
+        final PageRequest request, final long last, final List<LedgerEntry> newest, final List<Document> documents)
     {
         final int count = (int)Math.max(0, Math.min(PAGE_ENTRIES, last - request.afterEntry));
         final CompletableFuture<List<LedgerEntry>> page = count > newest.size() ?
@@ -63,7 +63,8 @@ public record LedgerReads(Store store, Outbox outbox)
     }
 
     private void reply(
-        final Request request, final long last, final List<LedgerEntry> newestFirst, final List<Document> documents)
+        final PageRequest request, final long last, final List<LedgerEntry> newestFirst,
+        final List<Document> documents)
     {
         outbox.send(request.nodeId, (buffer, header) ->
         {
