@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A typed game that only reads the belt, beside a service on the same store. */
+/** A typed game that only reads the quiver, beside a service on the same store. */
 class ReadOnlyCollectionsTest
 {
     private static final long ANN = 7;
@@ -28,7 +28,7 @@ class ReadOnlyCollectionsTest
     private final TypedRehearsal<MarketSquare.Square> town = new TypedRehearsal<>(new MarketSquareType(), game);
 
     @Saved
-    record Belt(int sword)
+    record Quiver(int sword)
     {
     }
 
@@ -54,13 +54,13 @@ class ReadOnlyCollectionsTest
 
         static List<Class<?>> savedReadOnly()
         {
-            return List.of(Belt.class);
+            return List.of(Quiver.class);
         }
 
         @Override
         public void documentChanged(final int seat, final DocumentChange change)
         {
-            state.sword = change.load(Belt.class).sword();
+            state.sword = change.load(Quiver.class).sword();
             state.changes++;
         }
 
@@ -73,7 +73,7 @@ class ReadOnlyCollectionsTest
         @Input
         void steal(final int seat)
         {
-            stage.save(stage.player(seat), new Belt(9));
+            stage.save(stage.player(seat), new Quiver(9));
         }
     }
 
@@ -92,11 +92,11 @@ class ReadOnlyCollectionsTest
         town.tick();
 
         assertEquals(List.of(2, 1), List.of(town.state().sword, town.state().changes));
-        assertEquals(new Belt(2), stageOf(game).account(0).load(Belt.class));
+        assertEquals(new Quiver(2), stageOf(game).account(0).load(Quiver.class));
         assertSame(ann, stageOf(game).player(0));
-        assertEquals(new Belt(0), ann.account().load(Belt.class));
+        assertEquals(new Quiver(0), ann.account().load(Quiver.class));
 
-        game.store().preset(ANN, Change.delete("belt", Saved.MAIN));
+        game.store().preset(ANN, Change.delete("quiver", Saved.MAIN));
         town.tick();
         assertEquals(List.of(0, 2), List.of(town.state().sword, town.state().changes));
     }
@@ -115,14 +115,14 @@ class ReadOnlyCollectionsTest
     @Test
     void shouldStoreAWriteOnlyIfTheRequiredDocumentIsUnchanged()
     {
-        assertEquals(Cause.NONE, pay(stageOf(game).account(0).unchanged(Belt.class)));
+        assertEquals(Cause.NONE, pay(stageOf(game).account(0).unchanged(Quiver.class)));
         buy(1);
-        assertEquals(Cause.VERSION_CONFLICT, pay(stageOf(game).account(0).unchanged(Belt.class)));
-        assertEquals(Cause.NONE, pay(stageOf(game).account(0).unchanged(Belt.class)));
-        assertEquals(Cause.WRITE_MALFORMED, pay(Change.require("belt", Saved.MAIN, Change.ANY_VERSION)));
+        assertEquals(Cause.VERSION_CONFLICT, pay(stageOf(game).account(0).unchanged(Quiver.class)));
+        assertEquals(Cause.NONE, pay(stageOf(game).account(0).unchanged(Quiver.class)));
+        assertEquals(Cause.WRITE_MALFORMED, pay(Change.require("quiver", Saved.MAIN, Change.ANY_VERSION)));
 
         assertEquals(2, game.store().account(ANN).balance("gold"));
-        assertEquals(new Belt(1), game.store().account(ANN).load(Belt.class));
+        assertEquals(new Quiver(1), game.store().account(ANN).load(Quiver.class));
     }
 
     @Test
@@ -134,7 +134,7 @@ class ReadOnlyCollectionsTest
         final String readOnly = assertThrows(IllegalArgumentException.class, town::tick).getMessage();
 
         assertTrue(held.contains("holds the collection 'renown'"), held);
-        assertTrue(readOnly.contains("loads the collection 'belt' read-only"), readOnly);
+        assertTrue(readOnly.contains("loads the collection 'quiver' read-only"), readOnly);
     }
 
     @Test
@@ -146,9 +146,9 @@ class ReadOnlyCollectionsTest
 
         final Rehearsal copy = game.restored();
 
-        assertEquals(new Belt(1), stageOf(copy).account(0).load(Belt.class));
+        assertEquals(new Quiver(1), stageOf(copy).account(0).load(Quiver.class));
         copy.tick();
-        assertEquals(new Belt(2), stageOf(copy).account(0).load(Belt.class));
+        assertEquals(new Quiver(2), stageOf(copy).account(0).load(Quiver.class));
     }
 
     @Test
@@ -166,17 +166,17 @@ class ReadOnlyCollectionsTest
     void shouldEndOnlyTheSeatWhoseDocumentBecomesUnreadable()
     {
         game.join(1, "bob", ANN + 1);
-        game.store().preset(ANN, Change.store("belt", Saved.MAIN, "{\"sword\": \"rusty\"}"));
+        game.store().preset(ANN, Change.store("quiver", Saved.MAIN, "{\"sword\": \"rusty\"}"));
         town.tick();
 
         assertFalse(game.isTaken(0));
-        assertEquals("DOCUMENT_UNREADABLE belt/main", game.releaseText(0));
+        assertEquals("DOCUMENT_UNREADABLE quiver/main", game.releaseText(0));
         assertTrue(game.isTaken(1));
     }
 
     private void buy(final int sword)
     {
-        shop.run(ANN, (call) -> call.save(new Belt(sword)));
+        shop.run(ANN, (call) -> call.save(new Quiver(sword)));
     }
 
     private Cause pay(final Change condition)
