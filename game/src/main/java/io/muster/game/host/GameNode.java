@@ -9,6 +9,7 @@ import io.muster.game.crash.CrashQueue;
 import io.muster.game.crash.FatalFaults;
 import io.muster.game.guard.GameThread;
 import io.muster.game.instance.RestoreChecks;
+import io.muster.game.jar.JarVersion;
 import io.muster.game.jar.LibraryWarnings;
 import io.muster.game.journal.Journal;
 import io.muster.game.log.LogWriter;
@@ -205,7 +206,12 @@ public final class GameNode implements Node
     private VersionLibrary openLibrary()
     {
         final VersionLibrary library = resources.add(new VersionLibrary(gameTypes.types()));
-        resources.add(gameTypes.watch((types) -> library.addOwn(LoadedVersion.of(types)), GameNode::warn));
+        JarVersion.preloadLibraries(gameTypes.types());
+        resources.add(gameTypes.watch((types) ->
+        {
+            JarVersion.preloadLibraries(types);
+            library.addOwn(LoadedVersion.of(types));
+        }, GameNode::warn));
         if (captureSettings.dir != null)
         {
             library.onFirstUse(resources.add(new CapturedVersions(captureSettings.dir, GameNode::warn))::add);

@@ -7,10 +7,12 @@ import io.muster.game.guard.StepChecks;
 import io.muster.game.runner.Editions;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.service.Job;
+import io.muster.game.service.Service;
 import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.version.VersionFile;
 import org.agrona.CloseHelper;
 
+import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -24,9 +26,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.CodeSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
@@ -114,21 +120,18 @@ public final class JarVersion extends URLClassLoader
         {
             return super.getResource(name);
         }
-        final URL shared = sharedResource(name);
-        return shared == null ? findResource(name) : shared;
+        // A search in all modules of the JDK is slow, so it comes last.
+        final URL provided = ProvidedClasses.find(name);
+        final URL found = provided == null ? findResource(name) : provided;
+        return found == null ? getPlatformClassLoader().getResource(name) : found;
     }
 
     @Override
     public Enumeration<URL> getResources(final String name) throws IOException
     {
-        return !hasEdition ? super.getResources(name) : Collections.enumeration(Stream.concat(
-            Stream.ofNullable(sharedResource(name)), Collections.list(findResources(name)).stream()).toList());
-    }
-
-    private static URL sharedResource(final String name)
-    {
-        final URL provided = ProvidedClasses.find(name);
-        return provided == null ? getPlatformClassLoader().getResource(name) : provided;
+        return !hasEdition ? super.getResources(name) : Collections.enumeration(Stream.of(
+            Stream.ofNullable(ProvidedClasses.find(name)), Collections.list(findResources(name)).stream(),
+            getPlatformClassLoader().resources(name)).flatMap((urls) -> urls).toList());
     }
 
     @Override
@@ -218,6 +221,36 @@ public final class JarVersion extends URLClassLoader
         final String folder = type.getClass().getPackageName().replace('.', '/');
         classes.stream().map(JarEntry::getName).filter((name) -> name.startsWith(folder) && name.endsWith(".class"))
             .limit(PRELOADED_MAX).forEach(this::preload);
+    }
+
+    /**
+     * Loads and verifies the classes that the games and services of jars with the edition can reach, the nearest first.
+     * The first use of a large library would otherwise take most of the budget of a step or a call.
+     */
+    public static void preloadLibraries(final List<GameType> types)
+    {
+        types.stream().map(JarVersion::of).filter((jar) -> jar != null && jar.hasEdition).distinct().forEach((jar) ->
+            jar.preloadFrom(Stream.concat(types.stream().filter((type) -> of(type) == jar).map(Object::getClass),
+            jar.services.with(Service.class).stream()).map((type) -> ProvidedClasses.fileOf(type.getName())).toList()));
+    }
+
+    private void preloadFrom(final List<String> roots)
+    {
+        final Set<String> found = new HashSet<>(roots);
+        final List<String> entries = new ArrayList<>(roots);
+        for (int i = 0; i < Math.min(entries.size(), PRELOADED_MAX); i++)
+        {
+            preload(entries.get(i));
+            try (InputStream in = classes.getInputStream(classes.getJarEntry(entries.get(i))))
+            {
+                ClassFile.read(new BufferedInputStream(in)).classes().stream().map((name) -> name + ".class")
+                    .filter((entry) -> found.add(entry) && classes.getJarEntry(entry) != null).forEach(entries::add);
+            }
+            catch (final IOException unreadable)
+            {
+                // The game may never use this class.
+            }
+        }
     }
 
     private void preload(final String entry)

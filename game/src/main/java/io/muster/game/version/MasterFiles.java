@@ -51,6 +51,7 @@ public final class MasterFiles implements VersionSource
             {
                 check.accept(version.types);
                 version.types.forEach(JarVersion.of(version.types.get(0))::preload);
+                JarVersion.preloadLibraries(version.types);
                 storePublic(version, scratch);
                 return version;
             }

@@ -147,6 +147,20 @@ class OwnLibrariesTest
         assertThrows(NoClassDefFoundError.class, () -> obey(edition, "node"));
     }
 
+    /** A closed loader defines no further class. */
+    @Test
+    void shouldPreloadOnlyTheClassesOfLibrariesThatTheGameCanReach() throws ClassNotFoundException
+    {
+        final List<GameType> types = new GameJar(editionJar).types();
+        final JarVersion loader = JarVersion.of(types.get(0));
+
+        JarVersion.preloadLibraries(types);
+        loader.close();
+
+        assertSame(loader, loader.loadClass("org.slf4j.helpers.BasicMarker").getClassLoader());
+        assertThrows(IllegalStateException.class, () -> loader.loadClass("org.slf4j.helpers.CheckReturnValue"));
+    }
+
     @Test
     void shouldRunTheNewerClassOfAMultiReleaseJar()
     {
