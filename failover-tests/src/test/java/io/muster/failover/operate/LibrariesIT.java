@@ -151,7 +151,10 @@ class LibrariesIT
 
             whilePolling(server::down);
             final String firstLog = server.log();
+            project.write("src/main/java/games/lab/Desk.java", SERVICE + "// A saved source needs no Maven.");
+            FileTrees.delete(project.root().resolve("target"));
             whilePolling(() -> server.start(options).awaitReady());
+            assertFalse(Files.exists(project.root().resolve("target")), server::log);
             awaitSteps(server::log, id);
 
             assertEachLineOnce(firstLog + server.log(), id);
