@@ -186,8 +186,9 @@ public interface GameType
     }
 
     /**
-     * True if players may create instances, with parameters and seats of their choice. Otherwise only queues and areas
-     * create instances, so the game can trust {@link Stage#parameters}; a player is refused with CREATE_FORBIDDEN.
+     * True if players may create instances, with parameters and seats of their choice. Otherwise only queues, areas,
+     * games and services create instances, so the game can trust {@link Stage#parameters}; a player is refused with
+     * CREATE_FORBIDDEN.
      */
     default boolean playersMayCreate()
     {
