@@ -3,6 +3,7 @@ package io.muster.master.engine.area;
 import io.muster.codecs.ArrivalKind;
 import io.muster.codecs.AttributesMessageEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.codecs.SeatReason;
@@ -130,12 +131,15 @@ final class Journeys implements JourneyKeeper
     @Override
     public boolean hasMateIn(final int user, final long instanceId)
     {
+        // A party that comes home during a release must meet, although its first member is not seated yet.
+        final boolean isLayer = transfers.areaOf(instanceId) != Keyword.NONE;
         boolean hasMate = false;
         neighbours.parties().listOthers(user, mates);
         for (int i = 0; i < mates.size() && travellers.table.isInLevel(); i++)
         {
             final int mate = mates.getInt(i);
-            hasMate |= users.instanceId(mate) == instanceId && users.isSeated(mate) && !users.isSpectator(mate);
+            hasMate |= !users.isSpectator(mate) && (users.instanceId(mate) == instanceId && users.isSeated(mate) ||
+                isLayer && transfers.destinationOf(mate) == instanceId);
         }
         return hasMate;
     }

@@ -1,5 +1,6 @@
 package io.muster.master.engine.area;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.TransferRecordDecoder;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.SortedIndex;
@@ -26,11 +27,13 @@ final class TransferDirectory
     static final int ARRIVING = 2;
     static final int RETURNING = 3;
 
-    private static final int TRANSFERS_MAX = 1_024;
+    private static final int TRANSFERS_MAX = 4_096;
+    private static final int RELEASED_TRANSFERS_MAX = 1_024;
 
     private static final TableDefinition TRANSFERS =
         new TableDefinition("transfers", TransferRecordDecoder.TEMPLATE_ID, TransferRecordDecoder.BLOCK_LENGTH)
             .limit(TRANSFERS_MAX)
+            .limitBelow(Capability.GROUP_TRAVEL.level(), RELEASED_TRANSFERS_MAX)
             .recordBytes(412)
             .firstLevel(FeatureLevel.SURVIVAL);
 

@@ -65,7 +65,7 @@ public final class Directories
     public void applyLimits()
     {
         final EngineSettings inForce = settings.inForce();
-        tables.applyLimits(inForce.values());
+        tables.applyLimits(inForce.values(), settings.level().inForce());
         nodes.limitOutboxes(inForce.outboxBytesMax());
     }
 

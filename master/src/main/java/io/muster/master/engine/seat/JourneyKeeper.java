@@ -18,7 +18,7 @@ public interface JourneyKeeper
     /** True if the tables have room for a journey with so many members. */
     boolean hasRoomFor(int members);
 
-    /** True if another member of a user's party plays in an instance. */
+    /** True if another member of a user's party plays in an instance, or is on its way to that layer. */
     boolean hasMateIn(int user, long instanceId);
 
     /** Begins a journey. The caller adds the members and calls {@link #depart}, all in the same command. */

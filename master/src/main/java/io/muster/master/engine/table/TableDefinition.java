@@ -38,6 +38,8 @@ public final class TableDefinition
     private int firstLevel;
     private int laterRecordBytes;
     private int laterLevel = Integer.MAX_VALUE;
+    private int earlierRecordsMax;
+    private int limitLevel;
 
     /**
      * Creates a definition without fields.
@@ -71,6 +73,14 @@ public final class TableDefinition
     {
         limit = setting;
         recordsMin = atLeast;
+        return this;
+    }
+
+    /** Declares the lower limit that released levels have. Their replicas refuse there, and have no more memory. */
+    public TableDefinition limitBelow(final int level, final int recordsMax)
+    {
+        limitLevel = level;
+        earlierRecordsMax = recordsMax;
         return this;
     }
 
@@ -240,6 +250,12 @@ public final class TableDefinition
     public int recordsMax(final long[] settings)
     {
         return limit == null ? recordsMin : Math.max(recordsMin, Math.toIntExact(factor * settings[limit.value()]));
+    }
+
+    /** Returns the limit of records at a feature level. */
+    int recordsMaxAt(final long[] settings, final int featureLevel)
+    {
+        return featureLevel < limitLevel ? earlierRecordsMax : recordsMax(settings);
     }
 
     /** Returns the setting that limits the records, or null if the limit is fixed. */

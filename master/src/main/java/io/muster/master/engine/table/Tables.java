@@ -41,10 +41,10 @@ public final class Tables
         return tables.get(index);
     }
 
-    /** Applies the limits of other settings. Existing records stay, even beyond them. */
-    public void applyLimits(final long[] settings)
+    /** Applies the limits of other settings or of another level. Existing records stay, even beyond them. */
+    public void applyLimits(final long[] settings, final int featureLevel)
     {
-        tables.forEach((table) -> table.slab().limit(table.definition().recordsMax(settings)));
+        tables.forEach((table) -> table.slab().limit(table.definition().recordsMaxAt(settings, featureLevel)));
     }
 
     /** Returns the most memory outside the heap that the tables of a feature level take with settings, in bytes. */
@@ -52,7 +52,8 @@ public final class Tables
     {
         return tables.stream().map(Table::definition)
             .filter((definition) -> definition.firstLevel() <= featureLevel)
-            .mapToLong((definition) -> (long)definition.recordsMax(settings) * definition.recordBytesAt(featureLevel))
+            .mapToLong((definition) ->
+                (long)definition.recordsMaxAt(settings, featureLevel) * definition.recordBytesAt(featureLevel))
             .sum();
     }
 

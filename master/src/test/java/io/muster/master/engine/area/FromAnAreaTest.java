@@ -14,9 +14,13 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportResultEncoder;
 import io.muster.codecs.SetPartyJoinDataEncoder;
 import io.muster.codecs.SubmitPartyTicketEncoder;
+import io.muster.codecs.TransferRecordDecoder;
 import io.muster.codecs.TravelWithPartyEncoder;
+import io.muster.codecs.TravellerRecordDecoder;
 import io.muster.codecs.VersionAction;
 import io.muster.codecs.VersionLoadedEncoder;
+import io.muster.master.engine.Engine;
+import io.muster.master.engine.table.Table;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -263,6 +267,56 @@ class FromAnAreaTest
         assertEquals(List.of(2L, 1L, 2L), it.enter(3, 2, 4));
         it.travel(5, "", 1);
         assertEquals(List.of("5 refused INSTANCE_LOCKED"), it.toPlayers.take());
+    }
+
+    @Test
+    void shouldKeepAPartyTogetherThatComesHomeDuringARelease()
+    {
+        it.party(1, 1, 2);
+        deploy("a", "", 1);
+        playMatch(1, 2);
+        reportResult();
+        it.sendHome(1);
+        deploy("b", "a", 1);
+        it.forget();
+
+        it.sendHome(2);
+
+        assertEquals(List.of("hand over 2 to 2"), it.toGame.take());
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "6, 1024", "7, 4096" })
+    void shouldKeepTheReleasedLimitOfTransfersBelowLevel7(final int level, final int recordsMax)
+    {
+        final Engine engine = new TravelFixture(level).log.addRestoredReplica();
+
+        assertEquals(recordsMax, tableOf(engine, TransferRecordDecoder.TEMPLATE_ID).slab().recordsMax());
+        assertEquals(4_096, tableOf(it.log.engine(), TransferRecordDecoder.TEMPLATE_ID).slab().recordsMax());
+    }
+
+    @Test
+    void shouldRefuseOrEndAJourneyAtAFullTable()
+    {
+        it.enter(1, 2, 3);
+        it.sendToNew("arena", 1, 2);
+        tableOf(it.log.engine(), TransferRecordDecoder.TEMPLATE_ID).slab().limit(1);
+        it.start(2);
+        tableOf(it.log.engine(), TravellerRecordDecoder.TEMPLATE_ID).slab().limit(1);
+        it.createRoom(3, false, "");
+        it.createRoom(1, false, "");
+        it.place(2, 4);
+
+        assertEquals(List.of("1 failed TRANSFERS_FULL cause 0", "2 failed TRANSFERS_FULL cause 0",
+            "1 refused TRANSFERS_FULL"), it.toPlayers.take());
+        assertEquals(List.of("INSTANCES_FULL"), it.toMatch.take());
+        it.advance(TravelFixture.SETTINGS.startTimeoutMs());
+        it.expectSettled("1 in 1, 2 in 1, 3 in 1");
+    }
+
+    private static Table tableOf(final Engine engine, final int templateId)
+    {
+        return engine.tables().get(engine.tables().indexOf(templateId));
     }
 
     @Test

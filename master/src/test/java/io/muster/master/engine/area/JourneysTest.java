@@ -246,6 +246,29 @@ class JourneysTest
         assertEquals("hand over [2, 3] to 2", toStandby.take().get(0));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = { true, false })
+    void shouldReturnAllIfTheNodeOfTheTargetStopsOrIsSuspended(final boolean isStopped)
+    {
+        final TestNode other = TestNode.game(it.log, 5, 5, "arena").up();
+        it.sendToNew("arena", 1, 2, 3);
+        it.send(other, (batch) -> batch.started(2));
+        it.handOver(1, 2, 3);
+        it.send(other, (batch) -> batch.accepted(2, 1));
+        it.forget();
+
+        if (isStopped)
+        {
+            it.send(other, BatchBuilder::deregister);
+        }
+        it.advance(TravelFixture.SETTINGS.leaseMs());
+
+        assertEquals("offer 1 in 1 RETURNED 's1' " + (isStopped ? "GAME_NODE_LOST" : "INSTANCE_UNAVAILABLE") + " by 2",
+            it.toGame.take().get(0));
+        it.accept(1, 1, 2, 3);
+        it.expectSettled(IN_TOWN);
+    }
+
     @Test
     void shouldIgnoreARepeatedRequestAndRefuseAnotherOne()
     {
