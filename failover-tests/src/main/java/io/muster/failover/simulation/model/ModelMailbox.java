@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedEncoder;
@@ -27,6 +28,7 @@ final class ModelMailbox
     private static final int RECORD_BYTES = 64;
     private static final int NO_TOPIC = 0;
     private static final int SEAT_LOST_TOPIC = 1;
+    private static final int TRANSFER_LOST_TOPIC = 10;
     private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH;
 
     /** @param topic a later message of the same topic replaces this message; {@link #NO_TOPIC} for most messages. */
@@ -71,12 +73,26 @@ final class ModelMailbox
     /** @param requestSeq the request that caused it, or 0: then a later loss of a seat replaces this message. */
     void closed(final long requestSeq, final long instanceId, final SeatReason reason, final int textBytes)
     {
+        predict(seatClosed(requestSeq, instanceId, reason, textBytes));
+    }
+
+    /** Predicts the end of a transfer without a seat, which does not replace the message about the old seat. */
+    void transferLost(final long instanceId, final SeatReason reason)
+    {
+        final StoredMessage closed = seatClosed(0, instanceId, reason, 0);
+        predict(model.featureLevel < Capability.GROUP_TRAVEL.level() ? closed :
+            new StoredMessage(closed.event, closed.eventSeq, 0, TRANSFER_LOST_TOPIC, closed.bytes));
+    }
+
+    private StoredMessage seatClosed(
+        final long requestSeq, final long instanceId, final SeatReason reason, final int textBytes)
+    {
         model.foreign.catchUp();
-        predict(message(
+        return message(
             SeatClosedEncoder.TEMPLATE_ID,
             requestSeq,
             HEADER_BYTES + SeatClosedEncoder.BLOCK_LENGTH + model.dataBytes(textBytes),
-            instanceId, reason.value()));
+            instanceId, reason.value());
     }
 
     /** @param textBytes length of the text that replaces the sentence of the code, or 0. */

@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.HandOverDecoder;
@@ -184,7 +185,7 @@ final class ModelTransfers
         {
             if (reason != null && transfer != null && transfer.phase != Phase.LEAVING)
             {
-                users.sendClosed(user, instanceId, reason, 0);
+                users.sendTransferLost(user, instanceId, reason);
             }
 
             end(user, RefusalCode.NOT_SEATED);
@@ -231,19 +232,23 @@ final class ModelTransfers
         return area != null;
     }
 
-    boolean isReturning(final ModelUser user)
+    /** True if a user returns, or if the game that it has left has ended. */
+    boolean hasLastOffer(final ModelUser user)
     {
-        return transfers.containsKey(user) && transfers.get(user).phase == Phase.RETURNING;
+        final Transfer transfer = transfers.get(user);
+        return transfer != null && (transfer.phase == Phase.RETURNING ||
+            transfer.phase == Phase.ARRIVING && model.featureLevel >= Capability.GROUP_TRAVEL.level() &&
+            (transfer.kept == null || transfer.kept.endReason != null));
     }
 
     void onTakenOver(final ModelInstance instance)
     {
         for (final ModelUser user : List.copyOf(instance.users))
         {
-            if (isReturning(user))
+            if (hasLastOffer(user))
             {
                 users.sendVacate(user, SeatReason.LEFT);
-                offer(user, instance, user.seat, Phase.RETURNING);
+                offer(user, instance, user.seat, transfers.get(user).phase);
             }
         }
     }

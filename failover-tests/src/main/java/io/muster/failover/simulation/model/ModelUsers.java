@@ -299,7 +299,7 @@ final class ModelUsers
     {
         for (final ModelUser user : instance.users.toArray(new ModelUser[0]))
         {
-            if (user.isPending() && !model.transfers.isReturning(user))
+            if (user.isPending() && !model.transfers.hasLastOffer(user))
             {
                 sendVacate(user, SeatReason.LEFT);
                 revoke(user, SeatReason.GAME_NODE_LOST, RefusalCode.INSTANCE_UNAVAILABLE, 0);
@@ -417,9 +417,20 @@ final class ModelUsers
 
     void sendClosed(final ModelUser user, final long instanceId, final SeatReason reason, final int textBytes)
     {
+        sendUnseated(user, instanceId, reason);
+        user.mailbox.closed(0, instanceId, reason, textBytes);
+    }
+
+    void sendTransferLost(final ModelUser user, final long instanceId, final SeatReason reason)
+    {
+        sendUnseated(user, instanceId, reason);
+        user.mailbox.transferLost(instanceId, reason);
+    }
+
+    private void sendUnseated(final ModelUser user, final long instanceId, final SeatReason reason)
+    {
         send(user, EventFields.of(UserUnseatedEncoder.TEMPLATE_ID, user.id, 0, user.mailbox.nextEventSeq(),
             instanceId, reason.value()));
-        user.mailbox.closed(0, instanceId, reason, textBytes);
         model.touched.add(user);
     }
 

@@ -97,6 +97,17 @@ final class JourneyEvents
         }
     }
 
+    /** Asks again for a member whose journey has failed before the reply of its game. The target may be gone. */
+    void repeatHandOver(final int record, final long transferId)
+    {
+        listed.addLong(travellers.get(record, USER));
+        begin(sourceOf(record), travellers.gameRequestId(record), 0, 0)
+            .transferId(transferId)
+            .toArea(travellers.get(record, TO_AREA))
+            .toInstanceId(travellers.get(record, TARGET));
+        send(sourceOf(record), RefusalCode.NONE, 0);
+    }
+
     /** Refuses the request of a game, for which no journey has begun. */
     void refuse(final RequestGroupTransferDecoder command, final RefusalCode code, final long causeUserId)
     {

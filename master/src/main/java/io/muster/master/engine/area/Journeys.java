@@ -464,6 +464,11 @@ final class Journeys implements JourneyKeeper
             {
                 events.handOver(record, RefusalCode.NONE, 0);
             }
+            else if (travellers.isIn(record, FAILED) && users.isSeated(user) && travellers.gameRequestId(record) != 0)
+            {
+                // Only the reply shows if the game has let the member go, and then its return must carry the code.
+                events.repeatHandOver(record, transfers.idOf(user));
+            }
             else if (travellers.isIn(record, FAILED) && users.isSeated(user))
             {
                 // The new node may never have been asked. If it has been, its late reply still causes a return.

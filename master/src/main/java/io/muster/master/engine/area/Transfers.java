@@ -48,7 +48,7 @@ import static io.muster.master.engine.slab.Slab.NONE;
  */
 final class Transfers implements SeatKeeper
 {
-    /** While the store is away, a return is offered at this interval, at most so many times. */
+    /** While the store is away, a last offer is repeated at this interval, at most so many times. */
     private static final long RETURN_INTERVAL_MS = 1_000;
     private static final int RETURNS_MAX = 60;
 
@@ -148,6 +148,12 @@ final class Transfers implements SeatKeeper
         keep(record, users.instanceId(user), users.seat(user));
         seats.handOver(user, instanceOf(user));
         seats.hold(user, targetId, seat);
+    }
+
+    /** Returns the id of the transfer that a user has. */
+    long idOf(final int user)
+    {
+        return transfers.get(recordOf(user), TRANSFER_ID);
     }
 
     /** Returns the instance in which a seat is kept for a user, or 0. */
@@ -300,7 +306,7 @@ final class Transfers implements SeatKeeper
             if (reason != null && !transfers.isIn(record, LEAVING))
             {
                 // The player has been told that a seat would follow.
-                events.users().userLostSeat(user, instanceId, reason, CauseText.NONE);
+                events.users().userLostTransfer(user, instanceId, reason);
             }
 
             cancel(user, transfers.isIn(record, LEAVING) ? RefusalCode.NOT_SEATED : RefusalCode.NONE);
@@ -346,15 +352,18 @@ final class Transfers implements SeatKeeper
     }
 
     @Override
-    public boolean isReturning(final int user)
+    public boolean hasLastOffer(final int user)
     {
-        return transfers.isIn(recordOf(user), RETURNING);
+        final int record = recordOf(user);
+        return transfers.isIn(record, RETURNING) ||
+            transfers.isIn(record, ARRIVING) && travellers.table.isInLevel() && travellers.of(user) == NONE &&
+            refusalOfInstance(transfers.get(record, KEPT_IN)) == RefusalCode.INSTANCE_ENDED;
     }
 
     @Override
     public boolean repeatsOffer(final int user, final RefusalCode code)
     {
-        final boolean isRepeated = isReturning(user) && transfers.get(recordOf(user), ATTEMPTS) < RETURNS_MAX &&
+        final boolean isRepeated = hasLastOffer(user) && transfers.get(recordOf(user), ATTEMPTS) < RETURNS_MAX &&
             (code == RefusalCode.STORE_AWAY || code == RefusalCode.STORE_BEHIND ||
             code == RefusalCode.SAVE_PENDING || code == RefusalCode.NO_WORLD_NODE);
         if (isRepeated)
@@ -375,7 +384,7 @@ final class Transfers implements SeatKeeper
             {
                 ask(user, recordOf(user));
             }
-            else if (isReturning(user))
+            else if (hasLastOffer(user))
             {
                 events.games().vacateSeat(user, instance, SeatReason.LEFT);
                 repeatOffer(user, recordOf(user));

@@ -143,6 +143,15 @@ public final class PlayerMessages
         }
     }
 
+    /** Reports that the seat which a transfer has promised does not follow. */
+    void transferLost(final int user, final long eventSeq, final long instanceId, final SeatReason reason)
+    {
+        begin(0, eventSeq);
+        writer.seatClosed(message, instanceId, reason);
+        message.set(eventSeq, 0, MailboxMessage.TRANSFER_LOST, message.length());
+        mailboxes.deliver(user, message);
+    }
+
     /** Replies to a request with a refusal. */
     void refused(final int user, final long requestSeq, final RefusalCode code, final DirectBuffer text)
     {

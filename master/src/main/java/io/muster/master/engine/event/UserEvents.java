@@ -1,6 +1,7 @@
 package io.muster.master.engine.event;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
@@ -172,6 +173,23 @@ public final class UserEvents
     public void userLostSeat(final int user, final long instanceId, final SeatReason reason, final DirectBuffer text)
     {
         closeSeat(user, 0, instanceId, reason, text);
+    }
+
+    /**
+     * Notifies a user whose transfer has ended without a seat. A client that is away still believes in the seat that it
+     * has left, so the mailbox must keep the message about that seat too.
+     */
+    public void userLostTransfer(final int user, final long instanceId, final SeatReason reason)
+    {
+        if (!settings.level().has(Capability.GROUP_TRAVEL))
+        {
+            userLostSeat(user, instanceId, reason, CauseText.NONE);
+            return;
+        }
+
+        final long eventSeq = users.nextEventSeq(user);
+        sendToSession(user, encodeUnseated(user, 0, eventSeq, instanceId, reason));
+        playerMessages.transferLost(user, eventSeq, instanceId, reason);
     }
 
     private void closeSeat(

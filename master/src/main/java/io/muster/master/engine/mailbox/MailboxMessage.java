@@ -25,6 +25,9 @@ public final class MailboxMessage
     /** The topic of journeys that have failed. */
     public static final int TRANSFER_FAILED = 9;
 
+    /** The topic of transfers that have ended without a seat. Such a message must not replace that of the old seat. */
+    public static final int TRANSFER_LOST = 10;
+
     /** The topic of invitations and applications to guilds. */
     public static final int GUILD_OFFER = 4;
 

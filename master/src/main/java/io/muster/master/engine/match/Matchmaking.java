@@ -249,7 +249,7 @@ public final class Matchmaking implements SeatFeature
     public void onSeatRefused(
         final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)
     {
-        if (isMatched(instance) && !seats.isReturning(user))
+        if (isMatched(instance) && !seats.hasLastOffer(user))
         {
             if (reason == SeatReason.REMOVED_BY_GAME && onDeclined(user, instances.id(instance), code))
             {

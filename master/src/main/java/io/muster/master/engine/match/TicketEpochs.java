@@ -96,7 +96,7 @@ final class TicketEpochs
     boolean isBeingPlaced(final int user)
     {
         return seats.journeys().isMatched(user) || users.isPending(user) && !users.isSpectator(user) &&
-            instances.matchId(instances.byId(users.instanceId(user))) != 0 && !seats.isReturning(user);
+            instances.matchId(instances.byId(users.instanceId(user))) != 0 && !seats.hasLastOffer(user);
     }
 
     /** True unless a user has a seat that excludes a ticket. */

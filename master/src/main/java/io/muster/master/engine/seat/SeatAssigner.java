@@ -97,10 +97,10 @@ public final class SeatAssigner implements Feature
         return journeys;
     }
 
-    /** True if a user waits for the seat that it had before a transfer. */
-    public boolean isReturning(final int user)
+    /** True if a user in a transfer returns, or has no seat to which it could return. */
+    public boolean hasLastOffer(final int user)
     {
-        return keeper.isReturning(user);
+        return keeper.hasLastOffer(user);
     }
 
     /** Returns the users that wait for their seats together. */
@@ -394,7 +394,7 @@ public final class SeatAssigner implements Feature
     private int firstPendingIn(final long instanceId)
     {
         int user = users.firstIn(instanceId);
-        while (user != UserDirectory.NONE && (!users.isPending(user) || keeper.isReturning(user)))
+        while (user != UserDirectory.NONE && (!users.isPending(user) || keeper.hasLastOffer(user)))
         {
             user = users.nextIn(user);
         }

@@ -9,8 +9,11 @@ public interface SeatKeeper
     /** Handles an instance whose last seat has become free. Returns true if the instance stays open. */
     boolean keepsEmpty(int instance);
 
-    /** True if a user waits for the seat that it had before a transfer. Such an offer is never withdrawn. */
-    boolean isReturning(int user);
+    /**
+     * True if a user in a transfer has no seat to fall back on: it returns, or the game that it has left has ended.
+     * Such an offer is never withdrawn.
+     */
+    boolean hasLastOffer(int user);
 
     /** Handles a refusal by a game node. Returns true if the user keeps waiting, and its offer will be repeated. */
     boolean repeatsOffer(int user, RefusalCode code);

@@ -1,13 +1,11 @@
 package io.muster.master.engine.area;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.OperationKind;
-import io.muster.codecs.PrimarySilentEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatHandedOverEncoder;
 import io.muster.codecs.SeatReason;
-import io.muster.codecs.StandbyReadyEncoder;
 import io.muster.master.engine.BatchBuilder;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.TestLog;
@@ -228,22 +226,72 @@ class JourneysTest
     @Test
     void shouldAskAStandbyThatTakesOverForThoseThatAreStillThere()
     {
-        final TestNode standby = TestNode.game(it.log, 5, 5, "arena").up();
+        final TestNode standby = it.addStandby(1);
         final TravelEvents toStandby = new TravelEvents(standby);
-        it.command(it.game, (into, at) -> new InstanceStartedEncoder().wrapAndApplyHeader(into, at, it.header)
-            .instanceId(1).wantsStandby(BooleanType.TRUE).encodedLength());
-        it.command(it.game, (into, at) -> new StandbyReadyEncoder().wrapAndApplyHeader(into, at, it.header)
-            .instanceId(1).epoch(1).encodedLength());
         it.sendToNew("arena", 1, 2, 3);
         it.start(2);
         it.send(standby, (batch) -> batch.started(2));
         it.handOver(1);
         toStandby.take();
 
-        it.command(standby, (into, at) -> new PrimarySilentEncoder().wrapAndApplyHeader(into, at, it.header)
-            .instanceId(1).epoch(1).encodedLength());
+        it.takeOver(standby, 1);
 
         assertEquals("hand over [2, 3] to 2", toStandby.take().get(0));
+    }
+
+    @Test
+    void shouldGiveTheCodeToAStandbyThatReportsAMemberAfterTheFailure()
+    {
+        final TestNode standby = it.addStandby(1);
+        final TravelEvents toStandby = new TravelEvents(standby);
+        it.sendToNew("arena", 1);
+        it.start(2);
+        it.send(standby, (batch) -> batch.started(2));
+        it.send(it.session, (batch) -> batch.detach(1, 11));
+        toStandby.take();
+
+        it.takeOver(standby, 1);
+        it.command(standby, (into, at) -> new SeatHandedOverEncoder().wrapAndApplyHeader(into, at, it.header)
+            .instanceId(1).userId(1).eventSeq(-1).transferId(it.toGame.transferId).putState(new byte[0], 0, 0)
+            .encodedLength());
+
+        assertEquals(List.of("hand over [1] to 2", "offer 1 in 1 RETURNED '' USER_DETACHED by 2"), toStandby.take());
+    }
+
+    @Test
+    void shouldRepeatTheOfferOfAPlayerWhoseGameHasEndedBehindIt()
+    {
+        goHomeFromAGameThatEnds();
+        it.game((batch) -> batch.declined(1, 1, RefusalCode.STORE_AWAY));
+        it.advance(1_000);
+        assertEquals(List.of("offer 1 in 1 TRANSFERRED 's1'"), it.toGame.take());
+
+        final TestNode standby = it.addStandby(1);
+        it.takeOver(standby, 1);
+        assertEquals(List.of("vacate 1", "offer 1 in 1 TRANSFERRED 's1'"), new TravelEvents(standby).take());
+        it.send(standby, (batch) -> batch.accepted(1, 1));
+        it.expectSettled("1 in 1");
+    }
+
+    @Test
+    void shouldKeepTheEndOfTheOldSeatForAnAbsentPlayerWhoseTransferEndsNowhere()
+    {
+        goHomeFromAGameThatEnds();
+        it.send(it.session, (batch) -> batch.detach(1, 11));
+        it.game((batch) -> batch.declined(1, 1, RefusalCode.NONE));
+        it.send(it.session, (batch) -> batch.resume(21, 1, it.eventSeq(1) - 2));
+
+        assertEquals(List.of("1 closed TRANSFERRED", "1 closed REMOVED_BY_GAME"), it.toPlayers.take());
+    }
+
+    private void goHomeFromAGameThatEnds()
+    {
+        arrive();
+        it.accept(2, 1, 2, 3);
+        it.sendHome(1);
+        it.handOver(1);
+        it.game((batch) -> batch.ended(2));
+        it.forget();
     }
 
     @ParameterizedTest

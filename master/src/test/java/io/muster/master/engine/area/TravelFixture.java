@@ -15,10 +15,12 @@ import io.muster.codecs.LayerPolicy;
 import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PlaceMatchEncoder;
+import io.muster.codecs.PrimarySilentEncoder;
 import io.muster.codecs.PutQueueEncoder;
 import io.muster.codecs.RequestGroupTransferEncoder;
 import io.muster.codecs.RequestTransferEncoder;
 import io.muster.codecs.SeatHandedOverEncoder;
+import io.muster.codecs.StandbyReadyEncoder;
 import io.muster.codecs.TravelEncoder;
 import io.muster.codecs.UserRecordDecoder;
 import io.muster.codecs.UserState;
@@ -186,6 +188,23 @@ final class TravelFixture
     {
         command(game, (into, at) -> new InstanceStartedEncoder().wrapAndApplyHeader(into, at, header)
             .instanceId(instanceId).wantsStandby(BooleanType.FALSE).edition((short)edition).encodedLength());
+    }
+
+    /** Adds a second game node, as the ready standby of an instance. */
+    TestNode addStandby(final long instanceId)
+    {
+        final TestNode standby = TestNode.game(log, 5, 5, "arena").up();
+        command(game, (into, at) -> new InstanceStartedEncoder().wrapAndApplyHeader(into, at, header)
+            .instanceId(instanceId).wantsStandby(BooleanType.TRUE).encodedLength());
+        command(game, (into, at) -> new StandbyReadyEncoder().wrapAndApplyHeader(into, at, header)
+            .instanceId(instanceId).epoch(1).encodedLength());
+        return standby;
+    }
+
+    void takeOver(final TestNode standby, final long instanceId)
+    {
+        command(standby, (into, at) -> new PrimarySilentEncoder().wrapAndApplyHeader(into, at, header)
+            .instanceId(instanceId).epoch(1).encodedLength());
     }
 
     void accept(final long instanceId, final int... userIds)
