@@ -78,6 +78,9 @@ public final class SimulateCommand implements MusterCommand
     @Option(names = "--areas", description = "simulate mostly transfers; with --seed, --minutes or --mutants")
     private boolean isAreas;
 
+    @Option(names = "--travel", description = "simulate groups that travel between towns and dungeons")
+    private boolean isTravel;
+
     @Option(names = "--versions", description = "simulate deployments and rollbacks")
     private boolean isVersions;
 
@@ -164,6 +167,7 @@ public final class SimulateCommand implements MusterCommand
             case PARTY -> isParty;
             case SOCIAL -> isSocial;
             case AREAS -> isAreas;
+            case TRAVEL -> isTravel;
             case VERSIONS -> isVersions;
             case SERVICES -> isServices;
             case DATAGRAMS -> isDatagrams;

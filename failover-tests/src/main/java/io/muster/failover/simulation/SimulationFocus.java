@@ -19,6 +19,8 @@ import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.sanction.SanctionFeature;
 import io.muster.failover.simulation.service.ServiceFeature;
 import io.muster.failover.simulation.store.StoreFeature;
+import io.muster.failover.simulation.travel.PortalFeature;
+import io.muster.failover.simulation.travel.TravelFeature;
 import io.muster.failover.simulation.version.VersionFeature;
 import io.muster.failover.simulation.world.SimulatedFeature;
 
@@ -44,6 +46,8 @@ public enum SimulationFocus
 
     /** Worlds in which players mostly travel between areas. */
     AREAS(" --areas", 1_200),
+    /** Worlds in which groups travel between towns and dungeons. */
+    TRAVEL(" --travel", 1_200),
     /** Worlds in which an operator deploys versions and rolls them back. */
     VERSIONS(" --versions", 1_200),
     /** Worlds in which players with accounts call a service, and trade. */
@@ -59,6 +63,7 @@ public enum SimulationFocus
     private static final List<Supplier<SimulatedFeature>> FEATURES =
         List.of(MatchFeature::new, StoreFeature::new, PartyFeature::new);
     private static final int FEATURE_ONE_IN = 3;
+    private static final int UPGRADE_ONE_IN = 6;
 
     private final String option;
     private final int steps;
@@ -90,6 +95,7 @@ public enum SimulationFocus
             .forEach((feature) -> names.addAll(feature.invariantNames()));
 
         names.addAll(new AreaFeature().invariantNames());
+        names.addAll(new TravelFeature(false).invariantNames());
         names.addAll(new VersionFeature().invariantNames());
         names.addAll(new ServiceFeature(new StoreFeature()).invariantNames());
         return names.stream().distinct().toList();
@@ -112,6 +118,7 @@ public enum SimulationFocus
             case STORE -> List.of(new StoreFeature());
             case PARTY -> List.of(new MatchFeature(), new PartyFeature());
             case AREAS -> List.of(new AreaFeature());
+            case TRAVEL -> drawTravel(random);
             case VERSIONS -> List.of(new VersionFeature());
             case SERVICES -> withServices(new StoreFeature());
             case DATAGRAMS -> List.of(new DatagramFeature());
@@ -119,6 +126,25 @@ public enum SimulationFocus
             case ISOLATION -> List.of(new IsolationFeature());
             case SOCIAL -> withSocial(new StoreFeature()).toList();
         };
+    }
+
+    /** A third of the worlds have accounts and a service, the others deployments. A third have matchmaking. */
+    private static List<SimulatedFeature> drawTravel(final SeededRandom random)
+    {
+        final TravelFeature travel = new TravelFeature(random.below(FEATURE_ONE_IN) == 0);
+        final List<SimulatedFeature> features = new ArrayList<>(List.of(travel, new PartyFeature()));
+        if (random.below(FEATURE_ONE_IN) == 0)
+        {
+            features.add(MatchFeature.of(TravelFeature.DUNGEON));
+        }
+        if (random.below(UPGRADE_ONE_IN) == 0)
+        {
+            travel.beginBeforeGroups();
+        }
+        final StoreFeature store = new StoreFeature();
+        features.addAll(
+            travel.usesStore() ? List.of(store, new PortalFeature(store, travel)) : List.of(travel.versions()));
+        return features;
     }
 
     private static List<SimulatedFeature> withServices(final StoreFeature store)

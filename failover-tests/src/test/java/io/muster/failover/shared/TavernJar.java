@@ -36,10 +36,11 @@ public final class TavernJar
             Stream.of("tavern/Tavern.java", "tavern/Bar.java", "swarm/Swarm.java").map(SOURCES::resolve).toList());
     }
 
-    /** Writes {@code square.jar}, whose game has the edition, into a folder, and returns the file. */
+    /** Writes {@code square.jar}, whose games have the edition, into a folder, and returns the file. */
     public static Path writeSquareTo(final Path folder) throws IOException
     {
-        return writeTo(folder, "square", List.of(SOURCES.resolve("square/Square.java")));
+        return writeTo(folder, "square",
+            Stream.of("square/Square.java", "square/Village.java", "square/Crypt.java").map(SOURCES::resolve).toList());
     }
 
     /**

@@ -64,23 +64,30 @@ public final class AreaFeature implements SimulatedFeature
     /** Defines the areas, and repeats that until the log has them. */
     public void defineAreas()
     {
-        if (new TableScan(world.checker().model().engine(), "areas").ids().size() == AREAS.size())
+        define(world, AREAS, GateGame.NAME, GateGame.SEATS, LAYERS_MAX);
+    }
+
+    /** Defines all areas of a world, with alternating policies, and repeats that until the log has them. */
+    public static void define(
+        final SimulatedWorld world, final List<String> names, final String game, final int seats, final int layersMax)
+    {
+        if (new TableScan(world.checker().model().engine(), "areas").ids().size() == names.size())
         {
             return;
         }
 
-        for (int i = 0; i < AREAS.size() && world.cluster().leader() != null; i++)
+        for (int i = 0; i < names.size() && world.cluster().leader() != null; i++)
         {
             final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
             final DefineAreaEncoder area = new DefineAreaEncoder()
-                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).area(Keyword.of(AREAS.get(i)))
-                .putGameType(GameTypes.bytesOf(GateGame.NAME), 0).capacity((short)GateGame.SEATS)
-                .reserve((short)(i % 2)).layersMax(LAYERS_MAX).idleMs(IDLE_MS).policy(LayerPolicy.get((short)(i % 2)));
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).area(Keyword.of(names.get(i)))
+                .putGameType(GameTypes.bytesOf(game), 0).capacity((short)seats)
+                .reserve((short)(i % 2)).layersMax(layersMax).idleMs(IDLE_MS).policy(LayerPolicy.get((short)(i % 2)));
             area.attributesCount(0);
             world.cluster().leader().onIngress(new UnsafeBuffer(buffer.byteArray(), 0, area.limit()));
         }
 
-        world.schedule().schedule(200 * SimulatedWorld.MS, this::defineAreas);
+        world.schedule().schedule(200 * SimulatedWorld.MS, () -> define(world, names, game, seats, layersMax));
     }
 
     @Override

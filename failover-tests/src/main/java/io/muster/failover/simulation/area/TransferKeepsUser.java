@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A user that was handed over stays in an instance until it has a seat again, unless its former game is over. */
-final class TransferKeepsUser implements Invariant, EventObserver
+public final class TransferKeepsUser implements Invariant, EventObserver
 {
     int arrivals;
     int returns;

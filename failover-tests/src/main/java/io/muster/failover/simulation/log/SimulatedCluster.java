@@ -34,7 +34,8 @@ public final class SimulatedCluster
     static final OutboundSettings RELEASE = new OutboundSettings(500_000_000L, 50_000L, "", 1, 1);
 
     private static final long MS = 1_000_000L;
-    private static final long EPOCH_MS = 1_700_000_000_000L;
+    /** The time of day at the virtual time 0. */
+    public static final long EPOCH_MS = 1_700_000_000_000L;
     /** Creating counters is slow and their values are not used, so all simulations of a thread share theirs. */
     private static final ThreadLocal<OutboundCounters> COUNTERS =
         ThreadLocal.withInitial(() -> new OutboundCounters(new Counters()));

@@ -3,10 +3,12 @@ package io.muster.failover.simulation.match;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LogTimeDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.failover.simulation.invariant.Invariant;
 import io.muster.failover.simulation.node.SimulatedMatchNode;
 import io.muster.failover.simulation.node.SimulatedNode;
+import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.world.SimulatedFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
@@ -50,11 +52,20 @@ public final class MatchFeature implements SimulatedFeature
     boolean hasQueues;
 
     private final int ticketsMax;
+    private String gameType = game.name();
     private long logAheadMs = Integer.MIN_VALUE;
 
     public MatchFeature()
     {
         this(TICKETS_MAX);
+    }
+
+    /** Returns a feature whose queues have the game of another feature. */
+    public static MatchFeature of(final String gameType)
+    {
+        final MatchFeature feature = new MatchFeature();
+        feature.gameType = gameType;
+        return feature;
     }
 
     /** @param ticketsMax the room of each match node. */
@@ -114,8 +125,8 @@ public final class MatchFeature implements SimulatedFeature
         createQueues();
     }
 
-    /** A fault may lose the commands, so they are repeated. */
-    private void createQueues()
+    /** Creates all queues. A fault may lose the commands, so they are repeated. */
+    public void createQueues()
     {
         final List<String> missing =
             QUEUES.stream().filter((name) -> agent().queues.versionOf(Keyword.of(name)) == 0).toList();
@@ -181,7 +192,7 @@ public final class MatchFeature implements SimulatedFeature
      */
     private void sendQueue(final String name, final int teamSize, final String properties)
     {
-        final String text = "{" + properties + "'game':'roster','timeoutSeconds':" + TIMEOUT_MS / 1_000 +
+        final String text = "{" + properties + "'game':'" + gameType + "','timeoutSeconds':" + TIMEOUT_MS / 1_000 +
             ",'parameters':'" + teamSize + "','ruleSet':{" + "'ruleLanguageVersion':'1.0','description':'" +
             "long enough for parts ".repeat(50) + "'," + "'playerAttributes':[{'name':'skill','type':'number'}]," +
             "'teams':[{'name':'t','quantity':2,'minPlayers':" + teamSize + ",'maxPlayers':" + teamSize + "}]," +
@@ -207,6 +218,18 @@ public final class MatchFeature implements SimulatedFeature
         world.await("Convergence", 10_000, () -> player.userId() != 0, "a player cannot log in");
 
         return player;
+    }
+
+    /** Lets a player of a script submit a ticket. */
+    public void submit(final SimulatedPlayer player, final String queue)
+    {
+        players.get(player.index()).submit(queue);
+    }
+
+    /** Returns the code with which the latest ticket of a player has ended, or null. */
+    public RefusalCode outcomeOf(final SimulatedPlayer player)
+    {
+        return players.get(player.index()).outcome;
     }
 
     /** Returns the tickets of a queue that wait in their own range, on all nodes. */

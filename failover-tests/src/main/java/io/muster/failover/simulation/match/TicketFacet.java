@@ -63,6 +63,7 @@ final class TicketFacet implements PlayerFacet, MemberTickets, TicketSession.Tic
     private long proposedMatchId;
     private long matchedAfterMs;
     private boolean hasLostTicket;
+    private boolean wasMatched;
 
     record FoundMatch(long matchId, String queue, int team, String region)
     {
@@ -162,6 +163,7 @@ final class TicketFacet implements PlayerFacet, MemberTickets, TicketSession.Tic
     {
         request = newRequest;
         createdMs = 0;
+        wasMatched = false;
         state = null;
         outcome = null;
         match.game.skills.put(userId(), skill);
@@ -178,7 +180,7 @@ final class TicketFacet implements PlayerFacet, MemberTickets, TicketSession.Tic
 
     boolean isIdle()
     {
-        return player.isFree() && !ticket.isOpen();
+        return player.mayQueue() && !ticket.isOpen();
     }
 
     long userId()
@@ -218,7 +220,10 @@ final class TicketFacet implements PlayerFacet, MemberTickets, TicketSession.Tic
             seats++;
             world.counters().matchedSeat();
         }
-        ticket.onSeatGranted(eventSeq);
+        if (!player.keepsTicket())
+        {
+            ticket.onSeatGranted(eventSeq);
+        }
     }
 
     @Override
@@ -276,11 +281,13 @@ final class TicketFacet implements PlayerFacet, MemberTickets, TicketSession.Tic
         if (player.onEvent(message.eventSeq(), 0))
         {
             final String queue = Keyword.text(message.queue());
-            check(instanceId() == 0, "UserInOneMatch", name + " has a seat and gets another match");
+            check(instanceId() == 0 || player.keepsTicket(), "UserInOneMatch",
+                name + " has a seat and gets another match");
             checkOpen(request.queues().contains(queue));
             check(!queue.equals("asked") || accepted.contains(message.matchId()), "RosterFitsRules",
                 name + " is in a match that it has not accepted");
             matchId = message.matchId();
+            wasMatched = true;
             team = message.team();
             matchedAfterMs = createdMs == 0 ? Long.MAX_VALUE : match.latestLogTimeMs() - createdMs;
             checkAges();
@@ -322,7 +329,8 @@ final class TicketFacet implements PlayerFacet, MemberTickets, TicketSession.Tic
         if (player.onEvent(message.eventSeq(), 0))
         {
             check(message.ticketId() >= PartyLimits.TICKET_ID_MIN ? mayEndForParty(message) :
-                ticket.isOpen() && isOpenTicket(message), "PlacedOnce", name + " gets a second outcome");
+                ticket.isOpen() && isOpenTicket(message), "PlacedOnce", name + " gets a second outcome, " +
+                message.code() + " after " + outcome);
             ticket.on(message);
         }
     }
@@ -349,7 +357,7 @@ final class TicketFacet implements PlayerFacet, MemberTickets, TicketSession.Tic
     {
         final boolean wasPlaced =
             message.code() == RefusalCode.SEAT_DECLINED || request.id() >= PartyLimits.TICKET_ID_MIN;
-        return message.ticketId() == (wasPlaced ? 0 : request.id());
+        return message.ticketId() == (wasPlaced ? 0 : request.id()) || message.ticketId() == 0 && wasMatched;
     }
 
     @Override

@@ -83,7 +83,7 @@ public final class PartyFacet implements PlayerFacet, FacetChannel, PartyListene
         {
             enter(other, random);
         }
-        else if (player.instanceId() != 0 && random.perMille(700))
+        else if (player.instanceId() != 0 && !player.keepsTicket() && random.perMille(700))
         {
             player.leave();
         }

@@ -45,7 +45,11 @@ final class PartySeatedWhole implements Invariant, EventObserver
     public void onStart(final MasterModel model)
     {
         members = new TableScan(model.engine(), "party-users");
-        model.observe(this);
+        // A member that travels alone has its party in the offer too. GroupTravelsWhole checks such a world.
+        if (!model.followsSeats())
+        {
+            model.observe(this);
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.player;
 
 import io.muster.codecs.AttachedDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatClosedDecoder;
@@ -45,6 +46,8 @@ public final class SimulatedPlayer implements ConnectionListener
     private byte[] key;
     private long userId;
     private long sinceNs;
+    private String gameType = "";
+    private boolean keepsTicket;
     private boolean isRejected;
     private boolean hasQuit;
     private boolean isOutOfSync;
@@ -361,8 +364,10 @@ public final class SimulatedPlayer implements ConnectionListener
         if (ledger.onEvent(message.eventSeq(), message.requestSeq()))
         {
             play.take(message.instanceId(), message.seat(), message.seatsMax(), frames.nowNs());
+            gameType = message.gameType();
+            keepsTicket = message.keepsTicketRaw() == BooleanType.TRUE.value();
             final boolean isRequested =
-                message.requestSeq() != 0 || facets.stream().anyMatch((it) -> it.isGameOfParties(message.gameType()));
+                message.requestSeq() != 0 || facets.stream().anyMatch((it) -> it.isGameOfParties(gameType));
             facets.forEach((facet) -> facet.onSeatGranted(message.eventSeq(), isRequested));
             onAnswered(message.requestSeq());
         }
@@ -516,6 +521,24 @@ public final class SimulatedPlayer implements ConnectionListener
     public boolean isFree()
     {
         return state == PlayerState.IN && !isOutOfSync && !isWaiting() && instanceId() == 0;
+    }
+
+    /** True if it is free, or would be without a seat that {@link #keepsTicket}. */
+    public boolean mayQueue()
+    {
+        return state == PlayerState.IN && !isOutOfSync && !isWaiting() && (instanceId() == 0 || keepsTicket);
+    }
+
+    /** True if it has a seat in an area from which it may ask for a ticket or a room. */
+    public boolean keepsTicket()
+    {
+        return instanceId() != 0 && keepsTicket;
+    }
+
+    /** Returns the game of the present or the last seat. */
+    public String gameType()
+    {
+        return gameType;
     }
 
     PlayerState state()

@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.store;
 
 import io.muster.failover.simulation.game.LedgerGameType;
+import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.node.SimulatedGameNode;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.node.SimulatedWorldNode;
@@ -50,6 +51,7 @@ public final class StoreFeature implements SimulatedFeature
     private SeededRandom random;
     private WorldFeatures latestWorld;
     private Outbox latestOutbox;
+    private long epochMs;
     private int typesCreated;
     private boolean isHealed;
 
@@ -82,7 +84,7 @@ public final class StoreFeature implements SimulatedFeature
         for (int i = 0; i < NODES; i++)
         {
             final ServiceEnvironment environment =
-                new ServiceEnvironment(FIRST_NODE_ID + i, world::nowMs, new Random(FIRST_NODE_ID + i));
+                new ServiceEnvironment(FIRST_NODE_ID + i, this::nowMs, new Random(FIRST_NODE_ID + i));
             worldNodes.add(new SimulatedWorldNode(FIRST_NODE_ID + i, world.context(), world.splitRandom(),
                 (outbox) -> started(outbox, new WorldFeatures(outbox, store, new SimulatedLogins(outbox, bans),
                     stream.newPublisher(outbox), environment, (warning) -> {}))));
@@ -93,6 +95,17 @@ public final class StoreFeature implements SimulatedFeature
             players.add(new AccountFacet(player, world.players()));
             return players.get(player.index());
         });
+    }
+
+    /** Gives the services the masters' time of day instead of the virtual time, for deadlines that a master checks. */
+    public void useWallClock()
+    {
+        epochMs = SimulatedCluster.EPOCH_MS;
+    }
+
+    private long nowMs()
+    {
+        return epochMs + world.nowMs();
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.scan.TableScan;
 import io.muster.failover.simulation.world.SimulatedFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
+import io.muster.game.GameType;
 import io.muster.game.version.LoadedVersion;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -18,21 +19,46 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
-/** An operator deploys versions of the arena, tries some on a share of the instances, and rolls some back. */
+/** An operator deploys versions of a game, tries some on a share of the instances, and rolls some back. */
 public final class VersionFeature implements SimulatedFeature
 {
     private static final String GAME = "arena";
     private static final int SEATS = 4;
     private static final int STEP_MS_MAX = 600;
+    private static final int DEPLOY_MS_MAX = 10_000;
     private static final int CHOICES = 4;
 
     private final InstanceKeepsItsVersion invariant = new InstanceKeepsItsVersion();
     private final Map<Long, LedgerGameType> types = new LinkedHashMap<>();
+    private final String game;
+    private final int seats;
+    private final Function<LedgerGameType, GameType> outerType;
+    private final int stepMsMax;
     private SimulatedWorld world;
     private SeededRandom random;
     private TableScan versions;
     private boolean isHealed;
+
+    /** Deploys the arena. */
+    public VersionFeature()
+    {
+        this(GAME, SEATS, (type) -> type, STEP_MS_MAX);
+    }
+
+    /**
+     * @param outerType returns the game of a version, which has the given game inside it.
+     * @param stepMsMax the longest time between two commands of the operator.
+     */
+    public VersionFeature(
+        final String game, final int seats, final Function<LedgerGameType, GameType> outerType, final int stepMsMax)
+    {
+        this.game = game;
+        this.seats = seats;
+        this.outerType = outerType;
+        this.stepMsMax = stepMsMax;
+    }
 
     @Override
     public List<String> invariantNames()
@@ -48,7 +74,12 @@ public final class VersionFeature implements SimulatedFeature
         world.checker().add(invariant);
         name(world.gameTypes().get(0), Keyword.NONE);
         world.nodes().stream().filter(SimulatedGameNode.class::isInstance).forEach((node) ->
-            ((SimulatedGameNode)node).loadVersions((name) -> new LoadedVersion(name, name, List.of(types.get(name)))));
+            ((SimulatedGameNode)node).loadVersions(this::load));
+    }
+
+    private LoadedVersion load(final long name)
+    {
+        return new LoadedVersion(name, name, List.of(outerType.apply(types.get(name))));
     }
 
     @Override
@@ -76,15 +107,27 @@ public final class VersionFeature implements SimulatedFeature
         }
         if (!isHealed)
         {
-            world.schedule().schedule(random.below(STEP_MS_MAX) * SimulatedWorld.MS, this::act);
+            world.schedule().schedule(random.below(stepMsMax) * SimulatedWorld.MS, this::act);
         }
+    }
+
+    /** Makes a new version current, for a script. */
+    public void deploy()
+    {
+        final long name = Keyword.of("v" + types.size());
+        stage();
+        world.await("Scenario", DEPLOY_MS_MAX, () ->
+        {
+            send(name, VersionAction.SWITCH, 100);
+            return in(VersionState.CURRENT) == name;
+        }, "the version does not become current");
     }
 
     /** Any command may be lost. */
     private void stage()
     {
         final long name = Keyword.of("v" + types.size());
-        final LedgerGameType type = new LedgerGameType(GAME, SEATS, true, world.counters(), world.arrivals());
+        final LedgerGameType type = new LedgerGameType(game, seats, true, world.counters(), world.arrivals());
         name(type, name);
         types.put(name, type);
         if (isHealed)
