@@ -16,6 +16,7 @@ import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.mailbox.MailboxMessage;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 
 import static io.muster.master.engine.area.TravellerDirectory.JOURNEY;
@@ -97,10 +98,15 @@ final class JourneyEvents
         }
     }
 
-    /** Asks again for a member whose journey has failed before the reply of its game. The target may be gone. */
-    void repeatHandOver(final int record, final long transferId)
+    /** Asks again for the users of one source whose journey has failed before the reply. The target may be gone. */
+    void repeatHandOver(final IntArrayList members, final long transferId)
     {
-        listed.addLong(travellers.get(record, USER));
+        for (int i = 0; i < members.size(); i++)
+        {
+            listed.addLong(users.id(members.getInt(i)));
+        }
+
+        final int record = travellers.of(members.getInt(0));
         begin(sourceOf(record), travellers.gameRequestId(record), 0, 0)
             .transferId(transferId)
             .toArea(travellers.get(record, TO_AREA))

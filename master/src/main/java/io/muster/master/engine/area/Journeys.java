@@ -61,6 +61,7 @@ final class Journeys implements JourneyKeeper
     private static final int OFFERED_BYTES_MAX = AttributesMessageEncoder.lengthMaxValue();
 
     private final IntArrayList arriving = new IntArrayList(GameOffer.SEATS_MAX, NONE);
+    private final IntArrayList listed = new IntArrayList();
     private final IntArrayList mates = new IntArrayList();
     private final OfferTerms terms = new OfferTerms();
     private final TravellerDirectory travellers;
@@ -464,10 +465,9 @@ final class Journeys implements JourneyKeeper
             {
                 events.handOver(record, RefusalCode.NONE, 0);
             }
-            else if (travellers.isIn(record, FAILED) && users.isSeated(user) && travellers.gameRequestId(record) != 0)
+            else if (unansweredIdOf(user) != 0)
             {
-                // Only the reply shows if the game has let the member go, and then its return must carry the code.
-                events.repeatHandOver(record, transfers.idOf(user));
+                askAgain(user);
             }
             else if (travellers.isIn(record, FAILED) && users.isSeated(user))
             {
@@ -475,6 +475,36 @@ final class Journeys implements JourneyKeeper
                 transfers.onSeated(user);
                 travellers.remove(record);
             }
+        }
+    }
+
+    /** Returns the id of a failed journey of the user's game, if the reply for the user is missing; or 0. */
+    private long unansweredIdOf(final int user)
+    {
+        final int record = travellers.of(user);
+        return travellers.isIn(record, FAILED) && users.isSeated(user) && travellers.gameRequestId(record) != 0 ?
+            transfers.idOf(user) : 0;
+    }
+
+    /**
+     * Only a reply shows if the game has let a member of a failed journey go, and then its return must carry the code.
+     * The game decides once for a request. So the first of these members asks for all, and the others do nothing.
+     */
+    private void askAgain(final int member)
+    {
+        final long id = unansweredIdOf(member);
+        listed.clear();
+        for (int user = users.firstIn(users.instanceId(member)); user != NONE; user = users.nextIn(user))
+        {
+            if (unansweredIdOf(user) == id)
+            {
+                listed.addInt(user);
+            }
+        }
+
+        if (listed.getInt(0) == member)
+        {
+            events.repeatHandOver(listed, id);
         }
     }
 

@@ -244,7 +244,7 @@ class JourneysTest
     {
         final TestNode standby = it.addStandby(1);
         final TravelEvents toStandby = new TravelEvents(standby);
-        it.sendToNew("arena", 1);
+        it.sendToNew("arena", 1, 3);
         it.start(2);
         it.send(standby, (batch) -> batch.started(2));
         it.send(it.session, (batch) -> batch.detach(1, 11));
@@ -255,7 +255,8 @@ class JourneysTest
             .instanceId(1).userId(1).eventSeq(-1).transferId(it.toGame.transferId).putState(new byte[0], 0, 0)
             .encodedLength());
 
-        assertEquals(List.of("hand over [1] to 2", "offer 1 in 1 RETURNED '' USER_DETACHED by 2"), toStandby.take());
+        assertEquals(List.of("hand over [1, 3] to 2", "offer 1 in 1 RETURNED '' USER_DETACHED by 2"),
+            toStandby.take());
     }
 
     @Test
