@@ -280,6 +280,12 @@ final class BotPlayer implements ProfilePlayer, PlayerListener, BotLink.Observer
     }
 
     @Override
+    public void onTravelFailed(final Player player, final Refusal cause, final long userId)
+    {
+        link.onTravelFailed(cause);
+    }
+
+    @Override
     public void onQueryRefused(final Player player, final long queryId, final RefusalCode code, final String sentence)
     {
         if (!ExpectedRefusals.atQuery(code))

@@ -23,6 +23,7 @@ import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.StateDecoder;
 import io.muster.codecs.TicketEndedDecoder;
+import io.muster.codecs.TransferFailedDecoder;
 import io.muster.codecs.TypesAnnouncedDecoder;
 import io.muster.codecs.UserDescribedDecoder;
 import io.muster.codecs.WelcomeDecoder;
@@ -133,7 +134,8 @@ final class Ledger implements FrameListener
             case UserDescribedDecoder.TEMPLATE_ID -> on(userDescribed.wrapAndApplyHeader(frame, 0, header));
             case MatchFoundDecoder.TEMPLATE_ID, TicketEndedDecoder.TEMPLATE_ID, PartyChangedDecoder.TEMPLATE_ID,
                 PartyMembersNamedDecoder.TEMPLATE_ID, PartyInvitationsChangedDecoder.TEMPLATE_ID,
-                GuildOfferChangedDecoder.TEMPLATE_ID -> onEvent(numberAt(frame, 0), 0);
+                GuildOfferChangedDecoder.TEMPLATE_ID,
+                TransferFailedDecoder.TEMPLATE_ID -> onEvent(numberAt(frame, 0), 0);
             case PartyRequestAppliedDecoder.TEMPLATE_ID, GuildRequestAppliedDecoder.TEMPLATE_ID,
                 TypesAnnouncedDecoder.TEMPLATE_ID -> onEvent(numberAt(frame, 1), numberAt(frame, 0));
             case OutputDecoder.TEMPLATE_ID -> on(output.wrapAndApplyHeader(frame, 0, header), nowNs);

@@ -10,6 +10,7 @@ import io.muster.failover.fault.disk.EmptyDisk;
 import io.muster.failover.fault.disk.FailingDisk;
 import io.muster.failover.fault.disk.FullDisk;
 import io.muster.failover.fault.disk.PowerCut;
+import io.muster.failover.fault.dungeon.DungeonRounds;
 import io.muster.failover.fault.edge.ChangedAddress;
 import io.muster.failover.fault.edge.Ipv6Network;
 import io.muster.failover.fault.edge.ProxyRestart;
@@ -120,6 +121,7 @@ final class FaultCatalog
         new AddShard(),
         new SinkOutage(),
         new ServiceKills(),
+        new DungeonRounds(),
         RollNodes.uninterrupted(),
         RollNodes.withLostConsole(),
         new DeployUnderPlay(),

@@ -118,6 +118,7 @@ final class FaultRun
             progress.begin(fault.name(),
                 fault.servers() > 0 ? "starting the server" : "starting " + plan.nodes().size() + " nodes");
             cluster.start();
+            fault.setUp(cluster);
             finished = run(cluster);
             recorded = recorder.finish("drill " + fault.name(),
                 LoadSource.of("Fault: " + fault.description() + ".", finished.verdict(), players.result()));

@@ -58,6 +58,11 @@ public interface Fault
         return sessionNodes;
     }
 
+    /** Runs once when the cluster is up, before the players log in. */
+    default void setUp(final FaultyCluster cluster)
+    {
+    }
+
     /** Changes the settings of the players, for example so that they have accounts. */
     default void preparePlayers(final PlayerSimulationSettings players)
     {

@@ -61,6 +61,12 @@ class DrillIT
     }
 
     @Test
+    void shouldKeepPartiesTogetherAndSaveLootOnceInTheDungeon() throws Exception
+    {
+        assertNothingIsLost(drill("dungeon"));
+    }
+
+    @Test
     void shouldLoseNothingWhenTheLeaderIsSuspended() throws Exception
     {
         assertNothingIsLost(drill("leader-pause"));

@@ -146,7 +146,6 @@ public final class BotLink implements PartyListener
     {
         final boolean wasFree = seat == null;
         onSeatClosed(0, false);
-        seatRefusal = null;
         ticket.onSeatGranted();
         final MirroredSeat granted = new MirroredSeat(this);
         unseenSeats.put(granted.game(), granted);
@@ -235,8 +234,17 @@ public final class BotLink implements PartyListener
         party = null;
     }
 
+    /** A ticket whose match fails on the way waits again, or reports its own end. */
+    public void onTravelFailed(final Refusal cause)
+    {
+        if (!ticket.isOpen())
+        {
+            refuseSeat("the transfer", cause.code(), "");
+        }
+    }
+
     /** Ends the script's wait for a seat. */
-    public void refuseSeat(final String action, final RefusalCode code, final String detail)
+    void refuseSeat(final String action, final RefusalCode code, final String detail)
     {
         seatRefusal = new BotRefusal(action, code.name(), detail);
         thread.wake();

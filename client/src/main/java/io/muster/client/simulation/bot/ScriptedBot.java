@@ -251,6 +251,7 @@ final class ScriptedBot implements Bot
     private BotSeat seen(final BotSeat seat)
     {
         link.unseenSeats.remove(seat.game(), seat);
+        link.seatRefusal = null;
         return seat;
     }
 
