@@ -98,6 +98,28 @@ class DevIT
         }
     }
 
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void shouldNameOnceAFieldThatAMoveWouldLose() throws IOException
+    {
+        succeed(MusterProcess.inShell("export JAVA_TOOL_OPTIONS='-Dmuster.root=" + ROOT + "'", "new", "my-game"));
+        save("extends TypedGame<MyGame.Field>",
+            "extends TypedGame<MyGame.Field> implements io.muster.game.typed.AfterRestore",
+            "REACH = 20;", "REACH = 20; transient int moves; public void afterRestore() { }",
+            "runner.steps--;", "runner.coins = moves++;");
+        dev = MusterProcess.start(folder, "dev", "my-game", "--no-page", "--first-port", String.valueOf(ports.port(0)));
+        Await.until(ENDS_S, dev::text, () -> dev.out().contains("Ctrl-C") || !dev.process().isAlive());
+
+        final String bots =
+            "bots --data my-game/.muster --games my-game/target/dev/version.jar --players 2 --seconds 5";
+        Await.until(ENDS_S, dev::text,
+            () -> new Operator(folder).run(bots).contains("Verdict: ok") && dev.err().contains("M1111"));
+
+        final List<String> findings = dev.err().lines().filter((it) -> it.contains("M1111")).toList();
+        assertEquals(1, findings.size(), dev::text);
+        assertTrue(findings.get(0).matches(".* state\\.runners\\.\\d\\.coins is .* MyGame\\.moves\\..*"), dev::text);
+    }
+
     /** The second version announces a player with another name. */
     private void shouldPlayOnInTheOldVersion(final OperatedServer server, final ConsoleTab ann, final ConsoleTab bob)
         throws IOException

@@ -92,6 +92,22 @@ class JournalReplayTest
         assertTrue(calls > 2_500 * INSTANCES / 40, calls + " calls");
     }
 
+    /** The format of a typed game's snapshots depends on the level. A standby is seeded with such a state too. */
+    @Test
+    void shouldReplayAnInstanceAtTheFeatureLevelOfItsStart()
+    {
+        final List<Integer> levels = List.of(5, 6, 7);
+        levels.forEach((level) -> fixture.startAtLevel(level, level, arena.name()));
+        fixture.advance(2_500);
+        capture.flush();
+
+        for (final int level : levels)
+        {
+            assertEquals(level, capture.replay(level, List.of(arena), 1).stage().featureLevel());
+            assertEquals(level, capture.replay(level, List.of(arena), 2).stage().featureLevel());
+        }
+    }
+
     private void play(final long id, final boolean isArena, final Random random)
     {
         final int seats = isArena ? 6 : 2;
