@@ -1,7 +1,6 @@
 package io.muster.game;
 
 import io.muster.game.runner.RestoreCheck;
-import io.muster.game.typed.StateComparison;
 
 /** Lets a rehearsal restore a new copy before each step, and fail at the first difference. */
 final class RehearsedRestores implements RestoreCheck.Host
@@ -20,12 +19,6 @@ final class RehearsedRestores implements RestoreCheck.Host
     public boolean isDue()
     {
         return !isSkipping;
-    }
-
-    @Override
-    public RestoreCheck.Difference compare(final Game original, final Game copy)
-    {
-        return StateComparison.of(original, copy);
     }
 
     @Override

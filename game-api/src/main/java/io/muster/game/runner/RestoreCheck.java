@@ -50,9 +50,6 @@ public final class RestoreCheck
         /** True if a copy shall be restored now. */
         boolean isDue();
 
-        /** Compares two games field by field. Returns null if it finds no difference. */
-        Difference compare(Game original, Game copy);
-
         /** Gets the sentences for the author. The check of this game has ended. */
         void onFinding(String text);
 
@@ -69,10 +66,16 @@ public final class RestoreCheck
         }
     }
 
+    /** A game type that can compare two of its games field by field. */
+    public interface FieldComparison
+    {
+        Difference compareFields(Game original, Game copy);
+    }
+
     /**
      * The first field in which a copy differs.
      *
-     * @param field  null if only the advice is known.
+     * @param field  null if all fields are equal.
      * @param advice null if the fields tell no cause.
      */
     public record Difference(String field, String value, String valueOfCopy, String advice)
@@ -240,7 +243,8 @@ public final class RestoreCheck
     {
         try
         {
-            return host.compare(original.authored(), copy.game());
+            return original.setup().type() instanceof FieldComparison type ?
+                type.compareFields(original.authored(), copy.game()) : null;
         }
         catch (final RuntimeException | LinkageError | StackOverflowError halfBuilt)
         {

@@ -29,8 +29,8 @@ final class ObjectReader
     private final List<Object> objects = new ArrayList<>();
     private final List<Class<?>> classes = new ArrayList<>();
     private final Set<Object> filled = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final Deque<Due> due = new ArrayDeque<>();
-    private final Deque<Due> dueTables = new ArrayDeque<>();
+    private final Deque<Unfilled> due = new ArrayDeque<>();
+    private final Deque<Unfilled> dueTables = new ArrayDeque<>();
     private final List<Object> ofJdk = new ArrayList<>();
 
     /** Sets and maps hash or compare their keys, so they are filled last, and the inner ones first. */
@@ -42,7 +42,7 @@ final class ObjectReader
     private final boolean isLevel7;
 
     /** An object whose contents follow. */
-    private record Due(Object object, ObjectKind kind)
+    private record Unfilled(Object object, ObjectKind kind)
     {
     }
 
@@ -64,10 +64,10 @@ final class ObjectReader
         {
             objects.add(state);
             filled.add(state);
-            due.add(new Due(state, ObjectKind.OBJECT));
+            due.add(new Unfilled(state, ObjectKind.OBJECT));
             while (!in.isMalformed() && (!due.isEmpty() || !dueTables.isEmpty()))
             {
-                final Due next = (due.isEmpty() ? dueTables : due).remove();
+                final Unfilled next = (due.isEmpty() ? dueTables : due).remove();
                 getContents(next.object, next.kind);
             }
             if (in.isMalformed())
@@ -114,7 +114,7 @@ final class ObjectReader
         }
         if (kind.hasContents())
         {
-            (kind.isHashed() ? dueTables : due).add(new Due(toFill, kind));
+            (kind.isHashed() ? dueTables : due).add(new Unfilled(toFill, kind));
         }
         return value;
     }

@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 
 /**
  * Compares the objects of a typed game with those of its restored copy, with their hidden fields and their identities.
- * Of several differences it finds that with the shortest path. For hosts.
+ * Of several differences it finds that with the shortest path.
  */
-public final class StateComparison
+final class StateComparison
 {
     private static final int TEXT_MAX = 60;
     private static final Object ABSENT = new Object();
@@ -60,14 +60,9 @@ public final class StateComparison
         original.visitHostObjects((it) -> partners.put(it, ofCopy.remove()));
     }
 
-    /** Returns the first field of the state that differs, and the likely cause. Returns null for a game of bytes. */
-    public static Difference of(final Game original, final Game copy)
+    /** Returns the first field of the state that differs, and the likely cause. */
+    static Difference of(final TypedGame<?> one, final TypedGame<?> other)
     {
-        if (!(original instanceof TypedGame<?> one && copy instanceof TypedGame<?> other))
-        {
-            return null;
-        }
-
         final StateComparison comparison = new StateComparison(one, other);
         final Difference first = comparison.between("state", one.state, other.state);
         final List<String> lost = new ArrayList<>();

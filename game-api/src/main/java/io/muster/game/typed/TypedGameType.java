@@ -2,6 +2,7 @@ package io.muster.game.typed;
 
 import io.muster.game.Game;
 import io.muster.game.GameType;
+import io.muster.game.runner.RestoreCheck;
 import io.muster.game.typed.wire.GameShape;
 
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  * @param <G> the game.
  * @param <S> its state.
  */
-public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameType
+public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameType, RestoreCheck.FieldComparison
 {
     final int rewindTicks;
 
@@ -46,6 +47,13 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
         final G game = newRules();
         game.bind(this, (number, seat, slots) -> callInput(game, number, seat, slots));
         return game;
+    }
+
+    /** For the host: returns the first field in which the restored copy of a game differs, and the likely cause. */
+    @Override
+    public final RestoreCheck.Difference compareFields(final Game original, final Game copy)
+    {
+        return StateComparison.of((TypedGame<?>)original, (TypedGame<?>)copy);
     }
 
     /** Returns {@link Rules#spectatorsSee}. */

@@ -43,7 +43,7 @@ public final class Attic extends TypedGame<Attic.Things>
     }
 
     /** A class that has only constants of the JDK's types, deep inside each other. */
-    static final class Level
+    static final class FloorPlan
     {
         static final Map<Cell, List<Set<Cell>>> ROOMS = Map.of(new Cell(1, 1), List.of(Set.of(new Cell(2, 2))));
     }
@@ -51,7 +51,7 @@ public final class Attic extends TypedGame<Attic.Things>
     /** Returns the constants that the game names. */
     static List<Object> named()
     {
-        final Set<Cell> room = Level.ROOMS.get(new Cell(1, 1)).get(0);
+        final Set<Cell> room = FloorPlan.ROOMS.get(new Cell(1, 1)).get(0);
         return List.of(NORTH, SOUTH, ORIGIN, TITLE, "a literal", STEPS, STEPS.get(TimeUnit.DAYS), BY_X, room,
             room.iterator().next(), Bestiary.MOBS, PhysicsWorld.EARTH_GRAVITY, BigDecimal.TEN, List.of());
     }
@@ -82,7 +82,7 @@ public final class Attic extends TypedGame<Attic.Things>
 
     /** A game with a physics world in its state. */
     @Rules(name = "crates", seatsMax = 1, format = 2)
-    public static final class Crates extends TypedGame<Crates.Hall>
+    public static final class Crates extends TypedGame<Crates.Depot>
     {
         static final class Crate
         {
@@ -115,7 +115,7 @@ public final class Attic extends TypedGame<Attic.Things>
             }
         }
 
-        static final class Hall
+        static final class Depot
         {
             int hits;
             @Max(16)

@@ -11,7 +11,7 @@ import java.util.function.IntUnaryOperator;
 
 /** A game that survives a move until one of its inputs makes a common mistake. */
 @Rules(name = "cellar", seatsMax = 2, format = 2)
-public final class Cellar extends TypedGame<Cellar.Room> implements AfterRestore
+public final class Cellar extends TypedGame<Cellar.Nest> implements AfterRestore
 {
     transient int[] traps = new int[1];
     transient Map<String, Rat> ratByName = new HashMap<>();
@@ -23,7 +23,7 @@ public final class Cellar extends TypedGame<Cellar.Room> implements AfterRestore
         transient List<Object> memory = new ArrayList<>();
     }
 
-    static final class Room
+    static final class Nest
     {
         @Max(2)
         final Entities<Rat> rats = new Entities<>();

@@ -15,15 +15,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RestoreCheckTest
 {
-    private final TypedRehearsal<Cellar.Room> test = new TypedRehearsal<>(new CellarType(), 1);
+    private final TypedRehearsal<Cellar.Nest> test = new TypedRehearsal<>(new CellarType(), 1);
 
     @Test
     void shouldLeaveASoundGameAsItIsAlsoIfItsTestChangesTheState()
     {
-        final TypedRehearsal<Cellar.Room> unchecked = new TypedRehearsal<>(new CellarType(), 1);
+        final TypedRehearsal<Cellar.Nest> unchecked = new TypedRehearsal<>(new CellarType(), 1);
         test.rehearsal().checkRestores();
 
-        for (final TypedRehearsal<Cellar.Room> each : List.of(test, unchecked))
+        for (final TypedRehearsal<Cellar.Nest> each : List.of(test, unchecked))
         {
             each.rehearsal().join(0, "ann");
             each.rehearsal().join(1, "bob");

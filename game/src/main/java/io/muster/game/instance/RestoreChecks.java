@@ -1,12 +1,10 @@
 package io.muster.game.instance;
 
-import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.guard.GameThread;
 import io.muster.game.guard.StepBudget;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.RestoreCheck;
-import io.muster.game.typed.StateComparison;
 import io.muster.node.error.ErrorCode;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.NanoClock;
@@ -72,12 +70,6 @@ public final class RestoreChecks
             final boolean isDue = !hasFinding && nowNs - dueNs >= 0;
             dueNs = isDue ? nowNs + INTERVAL_NS : dueNs;
             return isDue;
-        }
-
-        @Override
-        public RestoreCheck.Difference compare(final Game original, final Game copy)
-        {
-            return StateComparison.of(original, copy);
         }
 
         @Override
