@@ -42,7 +42,9 @@ final class BannedTexts
         ban(ANY, "\\.\\s*formatted\\(|\\.\\s*to(Upper|Lower)Case\\(\\s*\\)|\\bofPattern\\(\\s*\\)", LOCALE)
             .with("formatted(", "erCase(", "ofPattern("),
         ban(ANY, "::\\s*(to(Upper|Lower)Case|format|formatted|printf)\\b", LOCALE).with("erCase", "format", "printf"),
-        ban(ANY, "\\b(Decimal|Number|Message|SimpleDate)Format\\b|\\bFormatter\\b", LOCALE).with("Format"),
+        // System.Logger prescribes the patterns of MessageFormat, and GameLogger passes Locale.ROOT.
+        ban(".*(?<!/GameLogger.java)", "\\b(Decimal|Number|Message|SimpleDate)Format\\b|\\bFormatter\\b", LOCALE)
+            .with("Format"),
         ban(MAIN, "\\bThread\\s*(\\.|::)\\s*sleep\\b", "the agent's idle strategy, or a deadline in its state")
             .with("sleep"),
         ban("(?!benchmarks).*/src/main/java/.*(?<!NodeProcess.java)",
