@@ -140,6 +140,8 @@ final class TravelGame implements Game
         GroupTravelsWhole.check(luggage == null ? player.arrival() == Arrival.JOINED :
             luggage.userId() == player.userId(), player.name() + " arrives with the join data " + luggage);
         arrivals.add(player);
+        // The game itself may have released the last player of the seat, without a call of leave.
+        asked[seat] = 0;
         if (player.arrival() == Arrival.RETURNED && invariant.wasAskedByGame(luggage))
         {
             refusalsDue.add(player.userId());

@@ -205,6 +205,20 @@ class TravelScenarioTest
         assertEquals(3, travel.membersReturned());
     }
 
+    /** The standby has the request, but neither the question for the members nor the code. */
+    @Test
+    void shouldGiveTheCodeForAllWhenAJourneyFailsWhileItsTownIsDown()
+    {
+        meetInTown();
+        sendAndRun(0);
+        runUntil(() -> phaseOf(1) == LEAVING);
+
+        restartGameNode(true);
+        party.get(2).disconnect();
+
+        expectArrivalOrRefusal();
+    }
+
     @Test
     void shouldBringAPartyHomeWhileItsTownIsTakenOver()
     {
