@@ -31,7 +31,7 @@ public interface Stage extends LegacyStage
     /** Maximum number of {@link #score scores} of one tick. */
     int SCORES_PER_TICK_MAX = 4_096;
 
-    /** Maximum number of calls of {@link #transfer} in one tick. */
+    /** Maximum number of calls of {@link #transfer} in one tick. From feature level 7 on, each input counts anew. */
     int TRANSFERS_PER_TICK_MAX = 1_024;
 
     /** Maximum number of seats that are {@link #transfer(int[], TransferTarget) transferred} as one group. */
@@ -117,7 +117,7 @@ public interface Stage extends LegacyStage
      * The players play on until the target runs and has a seat for each. Then {@link Game#handOver} is called for each
      * member, and only after that {@link Game#leave} for each. After any failure all members are in their seats, and
      * {@link Game#transferRefused} is called for each. A member without a connection is such a failure, and so is a
-     * cluster below feature level 7.
+     * cluster below feature level 7. A second request for players that are on their way gets {@code REQUEST_PENDING}.
      *
      * @throws IllegalArgumentException when there is no such seat, or more than {@link #GROUP_SEATS_MAX} are taken.
      * @throws IllegalStateException    beyond {@link #TRANSFERS_PER_TICK_MAX}.

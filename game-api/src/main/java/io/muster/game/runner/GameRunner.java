@@ -472,12 +472,12 @@ public final class GameRunner
         {
             if (stage.check != null)
             {
-                stage.check.beforeCall((it) -> it.game.input(seat, payload, offset, length));
+                stage.check.beforeCall((it) -> it.passInput(seat, payload, offset, length));
             }
             final ClassLoader outer = enter();
             try
             {
-                game.input(seat, payload, offset, length);
+                passInput(seat, payload, offset, length);
             }
             catch (final Throwable thrown)
             {
@@ -489,6 +489,12 @@ public final class GameRunner
             }
         }
         return isApplied;
+    }
+
+    private void passInput(final int seat, final DirectBuffer payload, final int offset, final int length)
+    {
+        stage.beforeInput();
+        game.input(seat, payload, offset, length);
     }
 
     /** Calls the timers that are due, then advances the game by one step, unless it is ending. */

@@ -138,6 +138,12 @@ final class GameStage implements Stage
         tick = newTick;
     }
 
+    /** Players choose the number of inputs of a tick, so they must not be able to exhaust the limit of transfers. */
+    void beforeInput()
+    {
+        transfersOfTick = level == 0 ? transfersOfTick : 0;
+    }
+
     /** Sets the player of a seat, or null. */
     void setSeat(final int seat, final Player player, final boolean isDisconnected)
     {

@@ -22,11 +22,12 @@ final class Departures
 {
     final OpenRequests requests = new OpenRequests();
 
-    /** The groups that an instance from before feature level 7 has asked for. The end of the tick refuses them. */
+    /** The requests for groups that do not go to the master. The end of the tick refuses them. */
     private final List<EarlyGroup> early = new ArrayList<>();
     private final Instance instance;
+    private boolean isRefusingEarly;
 
-    private record EarlyGroup(List<Long> userIds, Destination destination)
+    private record EarlyGroup(List<Long> userIds, Destination destination, RefusalCode code)
     {
     }
 
@@ -48,14 +49,19 @@ final class Departures
     void ask(final int[] seats, final boolean isParty, final TransferTarget target)
     {
         final List<Long> userIds = Arrays.stream(seats).mapToObj((seat) -> instance.seats.at(seat).userId).toList();
-        if (knowsGroups())
+        if (!knowsGroups())
+        {
+            early.add(new EarlyGroup(userIds, MessageConverter.destinationOf(target), RefusalCode.TEMPLATE_UNKNOWN));
+        }
+        else if (!requests.hasGroup(userIds, isParty))
         {
             requests.open(Game.NO_SEAT,
                 instance.host.master().requestGroup(instance.id(), requests.nextId(), userIds, isParty, target));
         }
-        else
+        else if (!isRefusingEarly)
         {
-            early.add(new EarlyGroup(userIds, MessageConverter.destinationOf(target)));
+            // A game that asks again for each refused member would multiply its requests with each tick.
+            early.add(new EarlyGroup(userIds, MessageConverter.destinationOf(target), RefusalCode.REQUEST_PENDING));
         }
     }
 
@@ -71,15 +77,17 @@ final class Departures
         return early.isEmpty();
     }
 
-    /** Refuses the groups that the master cannot be asked for. Those that are asked for meanwhile wait for a tick. */
+    /** Refuses the groups for which the master is not asked. Those that are asked for meanwhile wait for a tick. */
     void refuseEarly(final long nowNs)
     {
+        isRefusingEarly = true;
         for (int count = early.size(); count > 0; count--)
         {
             final EarlyGroup group = early.remove(0);
             instance.actions.vacateReleased(nowNs);
-            refuse(group.userIds, group.destination, RefusalCode.TEMPLATE_UNKNOWN);
+            refuse(group.userIds, group.destination, group.code);
         }
+        isRefusingEarly = false;
     }
 
     /** Handles the reply for one player. The game gets the queued inputs before it lets a player go. */

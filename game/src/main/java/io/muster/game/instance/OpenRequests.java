@@ -1,5 +1,8 @@
 package io.muster.game.instance;
 
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.RequestGroupTransferDecoder;
 import io.muster.codecs.StandbyRequestDecoder;
 import io.muster.codecs.StandbyRequestEncoder;
 import io.muster.game.Game;
@@ -8,7 +11,9 @@ import io.muster.game.output.StepBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -49,6 +54,21 @@ final class OpenRequests
     {
         return byId.entrySet().stream().filter((it) -> it.getValue().seat == seat).mapToLong(Map.Entry::getKey)
             .findFirst().orElse(0);
+    }
+
+    /** True if a request for the same group is open, whatever its target. */
+    boolean hasGroup(final List<Long> userIds, final boolean isParty)
+    {
+        return byId.values().stream().anyMatch((it) -> it.seat == Game.NO_SEAT && isFor(it, userIds, isParty));
+    }
+
+    private static boolean isFor(final Request request, final List<Long> userIds, final boolean isParty)
+    {
+        final RequestGroupTransferDecoder command =
+            new RequestGroupTransferDecoder().wrapAndApplyHeader(request.command, 0, new MessageHeaderDecoder());
+        final List<Long> named = new ArrayList<>();
+        command.users().forEach((user) -> named.add(user.userId()));
+        return isParty == (command.isParty() == BooleanType.TRUE) && named.equals(userIds);
     }
 
     /** True if a reply has no request, as for a transfer that a player has asked for, or its request is open. */

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 import static io.muster.codecs.RefusalCode.NONE;
@@ -68,6 +69,36 @@ class GroupTravelTest
 
         assertEquals(List.of("handOver 0", "handOver 1", "leave 0", "leave 1"), game.take());
         assertEquals(List.of(ADA_HANDED, BOB_HANDED), worker.commands());
+    }
+
+    @Test
+    void shouldAskOnceForAGroupWhosePlayerFloodsThePortal()
+    {
+        start("ada");
+        for (int inputSeq = 1; inputSeq <= 3; inputSeq++)
+        {
+            worker.node.input(1, 1, inputSeq, "crowd");
+        }
+        worker.node.advance(20);
+
+        assertEquals(List.of("request 1: party 1 to forest"), worker.commands());
+        assertEquals(Collections.nCopies(3 * PortalGame.CROWD - 1, "refused 0 REQUEST_PENDING"), game.take());
+    }
+
+    @Test
+    void shouldNotMultiplyTheRequestsOfAGameThatAsksAgainForEachRefusedMember()
+    {
+        start("stubborn", "stubborn");
+        worker.input("group");
+        worker.commands();
+
+        worker.replyForGroup(1, RefusalCode.GAME_NODES_FULL, 1, 2);
+        worker.node.advance(20);
+        worker.node.advance(20);
+
+        assertEquals(List.of("request 2: 1 2 to cave level3"), worker.commands());
+        assertEquals(List.of("refused 0 GAME_NODES_FULL", "refused 1 GAME_NODES_FULL", "refused 0 REQUEST_PENDING",
+            "refused 1 REQUEST_PENDING"), game.take());
     }
 
     @Test

@@ -12,10 +12,14 @@ import org.agrona.MutableDirectBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** A game whose inputs ask for transfers. The name of a player says what the game does with it. */
 final class PortalGame implements Game
 {
+    /** The requests of one input. Those of three inputs exceed the limit of a tick. */
+    static final int CROWD = Stage.TRANSFERS_PER_TICK_MAX / 2;
+
     private final List<String> calls;
     private Stage stage;
 
@@ -89,13 +93,19 @@ final class PortalGame implements Game
         {
             switch (word)
             {
-                case "group" -> stage.transfer(
-                    new int[]{ 0, 1, 2 }, Destination.create("cave", GameParameters.NONE.with("level", 3)));
+                case "group" -> sendGroup();
+                case "crowd" ->
+                    IntStream.range(0, CROWD).forEach((i) -> stage.transferParty(seat, Destination.area("forest")));
                 case "party" -> stage.transferParty(seat, Destination.area("forest"));
                 case "home" -> stage.transfer(seat, Destination.area("town"));
                 default -> stage.end();
             }
         }
+    }
+
+    private void sendGroup()
+    {
+        stage.transfer(new int[]{ 0, 1, 2 }, Destination.create("cave", GameParameters.NONE.with("level", 3)));
     }
 
     @Override
@@ -124,6 +134,10 @@ final class PortalGame implements Game
     public void transferRefused(final int seat, final Destination destination, final String code)
     {
         calls.add("refused " + seat + " " + code);
+        if (stage.player(seat).name().equals("stubborn"))
+        {
+            sendGroup();
+        }
     }
 
     @Override
