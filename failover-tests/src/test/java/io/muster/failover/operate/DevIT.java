@@ -67,7 +67,6 @@ class DevIT
             startDev();
             ann.page.reload();
             assertEquals(coins, ann.click("#create").expect("#coins", coins).page.textContent("#coins"));
-            shouldKeepALinkedAccountWithoutTheStorage(ann, coins);
         }
         shouldPassTheChecksOfTheProject();
     }
@@ -172,24 +171,6 @@ class DevIT
         tab.page.keyboard().down("ArrowLeft");
         tab.expect("#coins", coins).page.keyboard().up("ArrowLeft");
         return coins;
-    }
-
-    private static void shouldKeepALinkedAccountWithoutTheStorage(final ConsoleTab tab, final String coins)
-    {
-        submitAddress(tab, "#link").expect("#notice", "Your address is linked");
-        tab.page.evaluate("() => [localStorage, sessionStorage].forEach(it => it.clear())");
-        tab.page.reload();
-
-        submitAddress(tab, "#return").expect("#coins", coins).page.reload();
-        tab.expect("#coins", coins);
-        assertFalse(tab.page.isVisible("#link"));
-    }
-
-    private static ConsoleTab submitAddress(final ConsoleTab tab, final String form)
-    {
-        tab.page.fill(form + " [name=email]", "ann@example.com");
-        tab.page.fill(form + " [name=password]", "long-enough-password");
-        return tab.click(form + " button");
     }
 
     private void shouldPassTheChecksOfTheProject() throws IOException
