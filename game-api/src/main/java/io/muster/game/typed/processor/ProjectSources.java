@@ -21,6 +21,7 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
+import javax.tools.JavaFileObject;
 
 /** The declarations of a project in one round, with those that an incremental build does not compile again. */
 final class ProjectSources
@@ -70,6 +71,27 @@ final class ProjectSources
     List<Element> with(final Class<? extends Annotation> annotation)
     {
         return elements.stream().filter((it) -> it.getAnnotation(annotation) != null).toList();
+    }
+
+    /**
+     * Returns the top-level classes in the package of a top-level or nested class. To list a package, javac takes each
+     * file on its source path for a class of that name. If a file has only other classes, javac then reads the file
+     * again and reports duplicates, so such a package is listed from the project's classes.
+     */
+    List<TypeElement> packageOf(final Element type)
+    {
+        final Element outer = type.getEnclosingElement();
+        if (outer.getKind() != ElementKind.PACKAGE)
+        {
+            return packageOf(outer);
+        }
+
+        final List<TypeElement> own = topLevel.stream().filter((it) -> it.getEnclosingElement().equals(outer)).toList();
+        final boolean hasNamelessFile = own.stream().filter((it) -> treeOf(it) != null)
+            .map((it) -> trees.getPath(it).getCompilationUnit().getSourceFile())
+            .anyMatch((file) -> own.stream().map((it) -> it.getSimpleName().toString())
+            .noneMatch((name) -> file.isNameCompatible(name, JavaFileObject.Kind.SOURCE)));
+        return hasNamelessFile ? own : ElementFilter.typesIn(outer.getEnclosedElements());
     }
 
     /** Returns the code of an element without comments and texts, or an empty text if it has no source. */

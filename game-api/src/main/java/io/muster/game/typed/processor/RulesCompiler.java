@@ -71,15 +71,16 @@ public final class RulesCompiler extends AbstractProcessor
         {
             edition.add(round);
             services.add(round);
+            final ProjectSources project = new ProjectSources(processingEnv, round, classesFile().lines());
             for (final TypeElement game : ElementFilter.typesIn(round.getElementsAnnotatedWith(Rules.class)))
             {
-                generate(game);
+                generate(game, project.packageOf(game));
             }
 
             // Later rounds have only generated sources.
             if (classes.isEmpty() && !hasFailed)
             {
-                check(new ProjectSources(processingEnv, round, classesFile().lines()));
+                check(project);
             }
 
             if (round.processingOver())
@@ -119,13 +120,13 @@ public final class RulesCompiler extends AbstractProcessor
         new OutsideState(project, findings).check();
     }
 
-    private void generate(final TypeElement game) throws IOException
+    private void generate(final TypeElement game, final List<TypeElement> inPackage) throws IOException
     {
         final int declared = game.getAnnotation(Rules.class).format();
         Mistake.unless(declared != 1 || !edition.isDeclared(), game, "the edition has format 2; remove format = 1");
         final int format = edition.isDeclared() ? 2 : declared;
-        Mistake mistake = generate(game, format == 2 ? 2 : 1);
-        mistake = mistake != null && format == 0 ? generate(game, 2) : mistake;
+        Mistake mistake = generate(game, inPackage, format == 2 ? 2 : 1);
+        mistake = mistake != null && format == 0 ? generate(game, inPackage, 2) : mistake;
         if (mistake != null)
         {
             report(mistake);
@@ -133,11 +134,12 @@ public final class RulesCompiler extends AbstractProcessor
     }
 
     /** Returns the first reason why a game does not fit a format, or null if its type has been generated. */
-    private Mistake generate(final TypeElement game, final int format) throws IOException
+    private Mistake generate(final TypeElement game, final List<TypeElement> inPackage, final int format)
+        throws IOException
     {
         try
         {
-            final TypeSource type = new TypeSource(processingEnv, game, format, edition.isDeclared());
+            final TypeSource type = new TypeSource(processingEnv, game, inPackage, format, edition.isDeclared());
             final String source = type.generate();
             final String name = (type.packageName.isEmpty() ? "" : type.packageName + ".") + type.simpleName;
             try (Writer out = processingEnv.getFiler().createSourceFile(name, game).openWriter())

@@ -55,6 +55,7 @@ final class TypeSource
     private final StringBuilder eventWrites = new StringBuilder();
     private final ProcessingEnvironment environment;
     private final TypeElement game;
+    private final List<TypeElement> inPackage;
     private final Rules rules;
     private final TypeMirror state;
     private final CodecSource source;
@@ -63,10 +64,15 @@ final class TypeSource
 
     /** @throws Mistake if the class is no typed game. */
     TypeSource(
-        final ProcessingEnvironment environment, final TypeElement game, final int format, final boolean hasEdition)
+        final ProcessingEnvironment environment,
+        final TypeElement game,
+        final List<TypeElement> inPackage,
+        final int format,
+        final boolean hasEdition)
     {
         this.environment = environment;
         this.game = game;
+        this.inPackage = inPackage;
         this.hasEdition = hasEdition;
         packageName = environment.getElementUtils().getPackageOf(game).getQualifiedName().toString();
         simpleName = game.getSimpleName() + "Type";
@@ -217,8 +223,7 @@ final class TypeSource
 
         final BinaryOperator<String> both = (declared, found) ->
             "java.util.stream.Stream.concat(" + found + ".stream(), " + declared + ".stream()).distinct().toList()";
-        lists.merge("configs", listOf(Config.class,
-            Stream.concat(typesIn(game), typesIn(environment.getElementUtils().getPackageOf(game)))), both);
+        lists.merge("configs", listOf(Config.class, typesAround()), both);
         final String readOnly = lists.remove("savedReadOnly");
         if (readOnly != null)
         {
@@ -249,8 +254,13 @@ final class TypeSource
     /** Returns the top-level classes in the package of the game, without games and their types. */
     private Stream<TypeElement> neighbours()
     {
-        return ElementFilter.typesIn(environment.getElementUtils().getPackageOf(game).getEnclosedElements()).stream()
-            .filter((it) -> !it.getSuperclass().toString().startsWith(TypedGame.class.getName()));
+        return inPackage.stream().filter((it) -> !it.getSuperclass().toString().startsWith(TypedGame.class.getName()));
+    }
+
+    /** Returns the classes inside the game, and those in its package outside all games. */
+    private Stream<TypeElement> typesAround()
+    {
+        return Stream.concat(typesIn(game), neighbours().flatMap((it) -> Stream.concat(Stream.of(it), typesIn(it))));
     }
 
     /** True if a class has a constant whose type names a class outside the JDK. */
@@ -327,8 +337,7 @@ final class TypeSource
     /** Returns the events that are deeper inside the game, or in its package outside all games. */
     private Stream<TypeElement> otherEvents()
     {
-        return Stream.concat(typesIn(game), typesIn(environment.getElementUtils().getPackageOf(game)))
-            .filter((it) -> isEvent(it) && !it.getEnclosingElement().equals(game))
+        return typesAround().filter((it) -> isEvent(it) && !it.getEnclosingElement().equals(game))
             .sorted(Comparator.comparing(Object::toString));
     }
 

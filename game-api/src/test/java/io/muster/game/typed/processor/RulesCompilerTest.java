@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
@@ -110,13 +111,23 @@ class RulesCompilerTest
         }
     }
 
+    @Test
+    void shouldFindBalanceDataInAFileThatIsNamedAfterNoClass() throws IOException
+    {
+        final Path shared = Files.writeString(folder.resolve("Shared.java"),
+            "@io.muster.game.Config record Prices(int key) { } record Plan(int level) { }");
+
+        assertEquals(List.of(), compile("", "", shared));
+        assertTrue(Files.readString(folder.resolve("DemoType.java")).contains("Prices.class"));
+    }
+
     private static void assertError(final int line, final String sentence, final List<String> errors)
     {
         assertTrue(errors.size() == 1 && errors.get(0).startsWith(line + ": ") && errors.get(0).contains(sentence),
             errors::toString);
     }
 
-    private List<String> compile(final String field, final String member) throws IOException
+    private List<String> compile(final String field, final String member, final Path... others) throws IOException
     {
         final Path source =
             Files.writeString(folder.resolve("Demo.java"), String.format(Locale.ROOT, GAME, field, member));
@@ -125,8 +136,9 @@ class RulesCompilerTest
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null))
         {
             final JavaCompiler.CompilationTask task = compiler.getTask(null, files, errors,
-                List.of("-d", folder.toString(), "-Xlint:all,-path,-processing"), null,
-                files.getJavaFileObjects(source));
+                List.of("-d", folder.toString(), "-sourcepath", others.length == 0 ? "" : folder.toString(),
+                "-Xlint:all,-path,-processing,-auxiliaryclass"), null,
+                files.getJavaFileObjectsFromPaths(Stream.concat(Stream.of(source), Stream.of(others)).toList()));
             task.setProcessors(List.of(new RulesCompiler()));
             task.call();
         }
