@@ -107,6 +107,12 @@ public record Player(
         return new Player(userId, name, partyId, team, joinData, newAccount, ticket, guild, arrival);
     }
 
+    /** Returns this player as a member of another party, as for a {@link Rehearsal}. */
+    public Player withParty(final long newPartyId)
+    {
+        return new Player(userId, name, newPartyId, team, joinData, account, ticket, guild, arrival);
+    }
+
     /** Returns this player with other ticket attributes. */
     public Player withTicket(final TicketAttributes newTicket)
     {

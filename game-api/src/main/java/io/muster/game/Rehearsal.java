@@ -317,7 +317,22 @@ public final class Rehearsal extends LegacyRehearsal
             inputs.clear();
             runner.runTick();
             applyEffects();
+            refuseTransfersOfUndecidedMatch();
             restores.isSkipping = false;
+        }
+    }
+
+    private void refuseTransfersOfUndecidedMatch()
+    {
+        if (setup.origin().matchId() != 0 && result.isEmpty() && resultByUser.isEmpty())
+        {
+            for (int seat = 0; seat < seatsMax() && !isOver(); seat++)
+            {
+                if (targetOf(seat) != null)
+                {
+                    refuseTransfer(seat, "INSTANCE_MATCHED");
+                }
+            }
         }
     }
 

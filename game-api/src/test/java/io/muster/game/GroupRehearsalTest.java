@@ -105,7 +105,7 @@ class GroupRehearsalTest
     {
         source.join(0, "stranger");
         source.join(1, new Player(2, "ada", 7, 0, bytesOf("")));
-        source.join(2, new Player(3, friend, 7, 0, bytesOf("")));
+        source.join(2, new Player(3, friend).withParty(7));
         town.stage.transferParty(1, CAVE);
         return source.groupOf(1);
     }
@@ -154,6 +154,26 @@ class GroupRehearsalTest
 
         assertEquals(List.of("GAME_NODES_FULL 1", "GAME_NODES_FULL 2"), town.calls);
         assertNull(source.targetOf(1));
+    }
+
+    @Test
+    void shouldKeepThePlayersOfAMatchUntilItsResult()
+    {
+        final Place arena = new Place();
+        final Rehearsal match = new Rehearsal(
+            new Type(arena), 1, 1, GameParameters.NONE, source.store(), Origin.match(7, "duel"));
+        match.join(0, "ada");
+
+        arena.stage.transfer(0, Destination.area("town"));
+        match.tick();
+        assertNull(match.targetOf(0));
+
+        arena.stage.result(1);
+        arena.stage.transfer(0, Destination.area("town"));
+        match.tick();
+
+        assertEquals(Destination.area("town"), match.targetOf(0));
+        assertEquals(List.of("INSTANCE_MATCHED 0"), arena.calls);
     }
 
     @Test
