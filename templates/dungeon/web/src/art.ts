@@ -56,8 +56,10 @@ const ART = {
     shrine: `....cc....  ...cwcb...  ..cwccbb..  ..cccbbB..  ...cbbB...  ....bB....  ..........  .llllllgg.
         ...lggG...  ...lggG...  .lllgggGG.`,
     lamp: '.ddd.  dYwYd  dYYYd  .ddd.  ..d..  ..d..  ..d..  ..d..  ..d..  ..d..  ..d..  .dGd.',
-    fountain: `.....cwc.....  ...c..c..c...  ..c..lgG..c..  ..lllllgggG..  ..clllgggGc..  ..c..lgG..c..
-        ..b..lgG..b..  ....llggG....  .wc.llggG.cw.`,
+    fountain: `........cwc........  ......ccwwwcc......  .....cc.cwc.cc.....  .....c..lgG..c.....
+        ...lllllllgggggG...  ...cbbccbbbcbbbc...  ...llllllggggggG...  ....llllgggggGG....  ......llgggGG......
+        ........lgG........  ........lgG........  .......llggG.......  .....llllgggGG.....  ...cwllllgggGGcc...
+        ....ccwcccccwcc....`,
     armor: '.ll...ll.  lwllllllg  lllwlllgg  ..lwllg..  ..llllg..  ..NNyNN..  ..lgggG..',
     charm: '.y...y.  y.....y  y.....y  .y...y.  ..ycy..  ..cwb..  ..cbB..  ...B...',
     scroll: 'nttttttn.  .tttrtrt.  .ttttrtt.  .tNtrtrt.  .ttNtttt.  .nttttttn',

@@ -104,7 +104,8 @@ function drawThings(room: DungeonRoom): void {
         // A shot is drawn from the moment at which the shown state has it.
         const [x, y] = (['x', 'y'] as const).map(axis => room.smooth(it => it.shots.get(id)?.[axis]));
         if (x !== undefined && y !== undefined) {
-            scene.shine(missile, { x, y }, { rotation: missile === 'BONE' ? scene.nowMs / 50 : aim * Math.PI / 180 });
+            const rotation = missile === 'BONE' ? scene.nowMs / 50 : aim * Math.PI / 180;
+            scene.shine(missile, { x, y }, { rotation, scaleX: missile === 'CURSE' ? 2.6 : 2 });
             if (missile !== 'ARROW') {
                 scene.circle('glow', { x, y }, 18, { tint: GLOWS[missile], alpha: 0.45 });
                 scene.light({ x, y }, 60, GLOWS[missile], 0.6);

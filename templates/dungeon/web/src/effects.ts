@@ -14,9 +14,9 @@ export function sparks({ x, y }: Point, tint: number, count: number, reach: numb
 }
 
 export function number({ x, y }: Point, value: number, tint: number): void {
-    const [digits, drift] = [[...String(value)], 30 * Math.random() - 15];
+    const [digits, drift] = [[...String(value)], 70 * Math.random() - 35];
     scene.animate(700, part => digits.forEach((digit, i) => scene.shine(Number(digit) as Art,
-        { x: x + drift * part + 8 * i - 4 * digits.length + 4, y: y - 24 - 26 * Math.sqrt(part) },
+        { x: x + drift * (0.5 + part) + 8 * i - 4 * digits.length + 4, y: y - 24 - 26 * Math.sqrt(part) },
         { tint, alpha: Math.min(1, 3 - 3 * part), z: 9_999 })));
 }
 

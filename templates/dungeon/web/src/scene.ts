@@ -11,6 +11,7 @@ export const [WIDTH, HEIGHT] = [960, 544];
 /** Light is soft, so a quarter of the resolution is enough. */
 const LIGHT_SCALE = 1 / 4;
 const FADE_MS = 500;
+const STEP_MS_MAX = 120;
 const [FLOOR, AIR] = [-1, 2 * HEIGHT];
 
 export interface Look {
@@ -67,9 +68,16 @@ TextureStyle.defaultOptions.scaleMode = 'nearest';
 const SHAPES = {
     glow: GLOW,
     disc: shape(() => 1),
-    ring: shape(radius => radius > 0.93 ? 1 : 0.3 * radius ** 4),
+    ring: shape(radius => radius > 0.95 ? 1 : 0.3 * radius ** 4),
     arc: shape((radius, angle) => Number(Math.abs(angle) < 1.2 && radius > 0.62 + 0.26 * angle * angle))
 };
+
+/** Without a graphics card the browser emulates WebGL, and a plain canvas is much faster. */
+function hasGraphicsCard(): boolean {
+    const gl = document.createElement('canvas').getContext('webgl');
+    const name = gl?.getParameter(gl.getExtension('WEBGL_debug_renderer_info')?.UNMASKED_RENDERER_WEBGL ?? gl.RENDERER);
+    return gl !== null && !/SwiftShader|llvmpipe|Basic Render/.test(String(name));
+}
 
 export class Scene {
     /** Draws the present view. It gets the time since the last frame. */
@@ -86,13 +94,14 @@ export class Scene {
     readonly #textures = new Map<string, Texture>();
     readonly #labels: HTMLElement[] = [];
     #labelCount = 0;
-    #animations: { startMs: number, lengthMs: number, draw: (part: number) => void }[] = [];
+    #animations: { ageMs: number, lengthMs: number, draw: (part: number) => void }[] = [];
     #place?: { map: TileMap, theme: Theme, pits: Point[], sinceMs: number };
     #shake = 0;
 
     async start(): Promise<void> {
         const canvas = element<HTMLCanvasElement>('view');
-        await this.#app.init({ canvas, width: WIDTH, height: HEIGHT, background: 0x16121f });
+        const preference = hasGraphicsCard() ? 'webgl' : 'canvas';
+        await this.#app.init({ canvas, width: WIDTH, height: HEIGHT, background: 0x16121f, preference });
         const shade = new Sprite({ texture: this.#lightMap, scale: 1 / LIGHT_SCALE, blendMode: 'multiply' });
         this.#app.stage.addChild(this.#ground, this.#lit, shade, this.#bright);
         this.#app.ticker.add(({ elapsedMS }) => this.#drawFrame(elapsedMS));
@@ -156,7 +165,7 @@ export class Scene {
     animate(lengthMs: number, draw: (part: number) => void): void {
         // A hidden tab draws no frames, and must not collect animations.
         if (!document.hidden) {
-            this.#animations.push({ startMs: this.nowMs, lengthMs, draw });
+            this.#animations.push({ ageMs: 0, lengthMs, draw });
         }
     }
 
@@ -174,8 +183,9 @@ export class Scene {
     #drawFrame(elapsedMs: number): void {
         this.nowMs += elapsedMs;
         this.onFrame?.(elapsedMs);
-        this.#animations.forEach(({ startMs, lengthMs, draw }) => draw(Math.min(1, (this.nowMs - startMs) / lengthMs)));
-        this.#animations = this.#animations.filter(({ startMs, lengthMs }) => this.nowMs < startMs + lengthMs);
+        // A slow computer shows each animation too, for a few frames.
+        this.#animations = this.#animations.filter(it => (it.ageMs += Math.min(elapsedMs, STEP_MS_MAX)) < it.lengthMs);
+        this.#animations.forEach(({ ageMs, lengthMs, draw }) => draw(ageMs / lengthMs));
         if (this.#place) {
             const { map, theme, pits, sinceMs } = this.#place;
             pits.forEach(pit => this.light(pit, 80, theme.glow));

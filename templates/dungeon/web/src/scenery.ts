@@ -26,11 +26,11 @@ export const DEPTHS: Theme[] = [{
     name: 'The Crypt', stone: ['#1c1a2e', '#383a58', '#4c5072', '#565b80', '#7a82a6'],
     liquid: ['#143c78', '#1c68b0', '#6cd0f5'], ambient: 0x7c78a4, glow: 0x0c2440
 }, {
-    name: 'The Sunken Halls', stone: ['#122226', '#2a4846', '#3c6058', '#466c60', '#6c9880'],
-    liquid: ['#2c7030', '#58b040', '#d0f870'], ambient: 0x708c90, glow: 0x183410
+    name: 'The Sunken Halls', stone: ['#141e26', '#2e4248', '#44585c', '#4e6464', '#78948c'],
+    liquid: ['#14585c', '#1c8880', '#90f0c8'], ambient: 0x808c9c, glow: 0x102420
 }, {
-    name: 'The Furnace', stone: ['#24141c', '#4a2e36', '#624044', '#704a4a', '#9c7064'],
-    liquid: ['#b82c24', '#f0681e', '#ffe060'], ambient: 0x8c7484, glow: 0x502008
+    name: 'The Furnace', stone: ['#201620', '#40323c', '#56444c', '#625054', '#907468'],
+    liquid: ['#b82c24', '#f0681e', '#ffe060'], ambient: 0x887c90, glow: 0x381c08
 }];
 
 /** Returns a number from 0 to 1 that depends only on its arguments, so a map always looks the same. */
@@ -89,8 +89,8 @@ export function paintScenery(map: TileMap, { stone, liquid }: Theme): HTMLCanvas
             }
         },
         carpet() {
-            box('#7c2238');
-            [[7, 5, 2, 6], [5, 7, 6, 2]].forEach(part => box('R', ...part));
+            box('#48244c');
+            [[7, 5, 2, 6], [5, 7, 6, 2]].forEach(part => box('P', ...part));
             edges('n', 2);
             edges('m', 1);
         },

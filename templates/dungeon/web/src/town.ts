@@ -30,8 +30,7 @@ export function drawSquare(): void {
     put('anvil', 'smith', 12, 2);
     put('shrine', 'shrine', 0, Math.round(Math.sin(scene.nowMs / 400)));
     put('board', 'ranks');
-    scene.draw('fountain', MAP.spots('fountain')[0],
-        { scaleX: scene.nowMs % 400 < 200 ? 4 : -4, scaleY: 4, anchorY: 0.9 });
+    scene.draw('fountain', MAP.spots('fountain')[0], { scaleX: 3, anchorY: 0.9 });
     put('lamp', 'lamp');
     MAP.spots('lamp').forEach(({ x, y }) => {
         scene.light({ x, y }, 130 + 3 * Math.sin(scene.nowMs / 200 + x), 0xc07820, 0.85);
@@ -109,6 +108,5 @@ function showStatus(client: Client, own: Citizen, balances: Map<string, number>)
     setText('gold', String(balances.get('gold') ?? 0));
     render('hint', [isSearching, leads(client), balances.get('runs')], () =>
         isSearching ? ['Looking for other heroes … ', leads(client) ? button('', cancel, 'Cancel') : ''] :
-        balances.get('runs') ? [] : ['Walk with ', make('kbd', 'W A S D'), '. Buy a weapon from the smith, then step ' +
-            'into the portal. A second tab can be a friend.']);
+        balances.get('runs') ? [] : ['Walk with ', make('kbd', 'W A S D'), '. Visit the smith, then the portal.']);
 }

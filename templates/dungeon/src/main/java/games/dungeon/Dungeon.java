@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** One run of a party: some rooms, a boss, the loot, and the way home. The town, the queue or the shop starts it. */
-@Rules(name = "dungeon", seatsMax = Run.SEATS, requiresAccount = true, playersMayCreate = false)
+@Rules(name = "dungeon", seatsMax = Run.SEATS, requiresAccount = true, playersMayCreate = false, graceSeconds = 120)
 public final class Dungeon extends TypedGame<Run> implements AfterRestore
 {
     static final int SECOND = 20;
@@ -42,6 +42,7 @@ public final class Dungeon extends TypedGame<Run> implements AfterRestore
     /** The only timer ends the present phase, so that no phase lasts for ever. */
     private static final int PHASE_OVER = 0;
     private static final int EXIT_RADIUS = 56;
+    private static final Destination TOWN = Destination.area("town");
     private static final Logger LOG = System.getLogger("dungeon");
 
     private transient Fight fight;
@@ -103,6 +104,14 @@ public final class Dungeon extends TypedGame<Run> implements AfterRestore
     public void afterRestore()
     {
         fight = new Fight(state, stage, this::broadcast);
+    }
+
+    /** Nobody follows a party in for the loot, or returns with new health. A match may seat a slow player late. */
+    @Override
+    public boolean joinAttempt(final int seat, final Player player)
+    {
+        return state.phase == Phase.GATHER || stage.matchId() != 0 && state.roomsPassed == 0 && !state.isOver() ||
+            stage.decline("The run has begun");
     }
 
     @Override
@@ -176,9 +185,9 @@ public final class Dungeon extends TypedGame<Run> implements AfterRestore
     @Input
     void home(final int seat)
     {
-        if (state.isOver())
+        if (state.isOver() && state.heroes.get(seat).mayTravel(stage.tick()))
         {
-            stage.transfer(seat, Destination.area("town"));
+            stage.transfer(seat, TOWN);
         }
     }
 
@@ -235,7 +244,7 @@ public final class Dungeon extends TypedGame<Run> implements AfterRestore
     {
         if (state.isOver())
         {
-            seats().forEach(this::home);
+            seats().forEach((seat) -> stage.transfer(seat, TOWN));
             stage.end();
         }
         else if (state.phase == Phase.GATHER)
@@ -299,6 +308,7 @@ public final class Dungeon extends TypedGame<Run> implements AfterRestore
         if (state.wavesLeft == 0)
         {
             new Monsters(fight, state).spawn(Kind.LICH, fight.map.spot("boss"));
+            new Monsters(fight, state).spawnWave(4);
         }
     }
 

@@ -51,7 +51,8 @@ final class Physics
     void add(final Monster monster, final int radius)
     {
         monster.body = new Body();
-        monster.body.addFixture(Geometry.createCircle((double)radius / TILE)).setFriction(0);
+        final double density = monster.kind == Balance.Kind.LICH ? 20 : 1;
+        monster.body.addFixture(Geometry.createCircle((double)radius / TILE), density, 0, 0);
         monster.body.setMass(MassType.FIXED_ANGULAR_VELOCITY);
         monster.body.translate((double)monster.x / TILE, (double)monster.y / TILE);
         world.addBody(monster.body);

@@ -49,7 +49,7 @@ public final class Town extends TypedGame<Town.Square>
     {
         final Citizen citizen = state.citizens.put(seat, new Citizen());
         citizen.name = player.name();
-        citizen.moveTo(MAP.spot("start").towards(stage.random().nextInt(360), 28));
+        citizen.moveTo(MAP.spot("start").towards(0, 48 * (seat % 5 - 2)).towards(90, 24 * (seat / 5 % 2)));
         dress(seat);
     }
 
@@ -84,7 +84,8 @@ public final class Town extends TypedGame<Town.Square>
     @Input
     void descend(final int seat, @Range(min = 1, max = Dungeon.DEPTH_MAX) final int depth)
     {
-        if (depth <= state.citizens.get(seat).deepest + 1)
+        final Citizen citizen = state.citizens.get(seat);
+        if (depth <= citizen.deepest + 1 && citizen.mayTravel(stage.tick()))
         {
             stage.transferParty(seat, new Level(depth, false).instance());
         }

@@ -21,6 +21,17 @@ class Walker extends Point
     @SeenBy(SeenBy.Audience.NOBODY)
     int steps = 1;
 
+    @SeenBy(SeenBy.Audience.NOBODY)
+    long travelTick;
+
+    /** Allows one request a second, since the transfers of a tick have a limit that all players share. */
+    boolean mayTravel(final long tick)
+    {
+        final boolean isAllowed = tick >= travelTick;
+        travelTick = isAllowed ? tick + Dungeon.SECOND : travelTick;
+        return isAllowed;
+    }
+
     void earnStep()
     {
         steps = Math.min(STEPS_SAVED_MAX, steps + 1);

@@ -5,6 +5,7 @@ import games.dungeon.Camp.Progress;
 import games.dungeon.Dungeon.Level;
 import games.dungeon.Run.Hero;
 import games.dungeon.Run.Phase;
+import io.muster.game.Arrival;
 import io.muster.game.Destination;
 import io.muster.game.GameParameters;
 import io.muster.game.Rehearsal;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -111,8 +113,7 @@ class DungeonTest
             }
             return run.isOver();
         });
-        rehearsal.leave(0);
-        rehearsal.join(0, "ann", ANN);
+        rehearsal.join(0, rehearsal.handOver(0, Destination.area("town")).withArrival(Arrival.RETURNED));
         tickUntil(() -> rehearsal.transferOf(0) != null);
 
         final Progress progress = rehearsal.store().account(ANN).load(Progress.class);
@@ -136,6 +137,14 @@ class DungeonTest
     }
 
     @Test
+    void shouldLetNobodyInOnceTheRunHasBegun()
+    {
+        tickUntil(() -> run.phase == Phase.FIGHT);
+
+        assertFalse(rehearsal.join(1, "bob", ANN + 1));
+    }
+
+    @Test
     void shouldSendNobodyHomeBeforeTheEnd()
     {
         game.input(0, "home", Map.of());
@@ -151,9 +160,9 @@ class DungeonTest
         tickUntil(() -> run.shots.size() > 0);
         rehearsal.checkRestores();
 
-        rehearsal.ticks(4 * Dungeon.SECOND);
+        tickUntil(() -> run.drops.size() + run.gold > 1);
 
-        assertTrue(run.drops.size() + run.gold > 0);
+        assertEquals(Phase.FIGHT, run.phase);
     }
 
     private void act(final int dx, final boolean isRolling, final boolean isAttacking)

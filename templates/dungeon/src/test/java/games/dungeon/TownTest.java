@@ -3,8 +3,10 @@ package games.dungeon;
 import games.dungeon.Balance.Role;
 import games.dungeon.Camp.Gear;
 import games.dungeon.Camp.Upgrade;
+import io.muster.game.Change;
 import io.muster.game.Rehearsal;
 import io.muster.game.ServiceRehearsal;
+import io.muster.game.Stage;
 import io.muster.game.service.CallRefusal;
 import io.muster.game.typed.TypedRehearsal;
 import org.junit.jupiter.api.Test;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -47,6 +50,32 @@ class TownTest
 
         assertEquals("BALANCE_TOO_LOW", refusal.code());
         assertEquals(0, services.store().account(ANN).load(Gear.class).armor());
+    }
+
+    @Test
+    void shouldOutlastAFloodOfRequests()
+    {
+        rehearsal.join(0, "ann", ANN);
+
+        for (int i = 0; i <= Stage.TRANSFERS_PER_TICK_MAX; i++)
+        {
+            town.input(0, "descend", Map.of("depth", 1));
+        }
+        town.tick();
+
+        assertFalse(rehearsal.isOver());
+    }
+
+    @Test
+    void shouldRefundATreasureMapIfNobodyGetsIn()
+    {
+        services.store().preset(ANN, Change.grant("gold", 100, "test"));
+        services.run(ANN, camp::followMap);
+        assertEquals(40, services.store().account(ANN).balance("gold"));
+
+        services.failInstance(ANN);
+
+        assertEquals(160, services.store().account(ANN).balance("gold"));
     }
 
     @Test

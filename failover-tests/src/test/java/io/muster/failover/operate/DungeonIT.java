@@ -87,16 +87,22 @@ class DungeonIT
         edit("config/balance.json", "\"rooms\": 3", "\"rooms\": 1");
         edit("config/balance.json", "\"damage\": \\d+, \"speed\"", "\"damage\": 3, \"speed\"");
         edit("src/main/java/games/mygame/TileMap.java", "List.of\\(\"hall\".*\\);", "List.of(\"hall\");");
+        // A reload on a busy machine must not cost the place in the party.
+        edit("muster.conf", "master.strict = true", "$0\nmaster.grace = 2m");
         final String url = startDev();
         try (Chromium browser = new Chromium(); ConsoleTab ann = browser.open(url, FEW_FRAMES);
             ConsoleTab bob = browser.open(url, FEW_FRAMES))
         {
             arrive(ann, "Ann", "MAGE");
             arrive(bob, "Bob", "RANGER");
-            shouldSellAndChatInTown(ann, bob);
+            ann.click("#places .smith").click(".WEAPON").expect(".WEAPON", "Weapon \\+1").expect("#gold", "^10$");
+            ann.click("#panel .close");
             ann.click("#party .invite");
             bob.click("#party .accept").expect("#party", "Your party");
+            say(bob, "Ready when you are!");
             screenshot(ann, "town");
+            say(bob, "<b>Go</b>");
+            ann.expect("#lines", "Bob <b>Go</b>");
 
             ann.click("#places .gate").click(".descend");
             final int loot = win(ann, bob);
@@ -114,15 +120,6 @@ class DungeonIT
     {
         tab.page.setViewportSize(1_200, 680);
         tab.enter("name", name).click("#panel ." + role).expect("#panel", "^$").expect("#gold", "^60$");
-    }
-
-    private static void shouldSellAndChatInTown(final ConsoleTab ann, final ConsoleTab bob)
-    {
-        ann.click("#places .smith").click(".WEAPON").expect(".WEAPON", "Weapon \\+1").expect("#gold", "^10$");
-        ann.click("#panel .close");
-
-        say(bob, "<b>Hello</b>");
-        ann.expect("#lines", "Bob <b>Hello</b>");
     }
 
     private static void say(final ConsoleTab tab, final String text)
