@@ -444,7 +444,10 @@ public final class Rehearsal extends LegacyRehearsal
         return runner.stage().player(seat) != null;
     }
 
-    /** True if the game has ended. An end in the tick of a transfer waits for the reply, or for the next tick. */
+    /**
+     * True if the game has ended. An end in the tick of a transfer waits for the reply, or for the next tick. Without
+     * the {@link Edition}, it waits only for the transfer of a group.
+     */
     public boolean isOver()
     {
         return runner.isOver();
@@ -758,7 +761,7 @@ public final class Rehearsal extends LegacyRehearsal
         @Override
         public void onTransferAsked(final int seat, final Destination destination)
         {
-            onGroupAsked(new int[]{ seat }, false, destination);
+            transfers.ask(runner, seat, destination);
         }
 
         @Override
