@@ -103,9 +103,29 @@ final class Constants
     /** Returns null unless an object is a constant. @param owner the class with the field that has the object. */
     Name nameOf(final Object object, final Class<?> owner)
     {
-        final Name name = configParts.getOrDefault(object, names.get(object));
-        return name != null ? name : used != null ? used.nameOf(object, owner) :
-            BY_HOST.get(object.getClass().getNestHost()).get(object);
+        final Name ofConfig = configParts.get(object);
+        if (ofConfig != null || used == null)
+        {
+            return ofConfig != null ? ofConfig : nameInHolders(object);
+        }
+
+        final Name name = used.nameOf(object, owner);
+        return name != null || used.entersAllMaps ? name : nameInMap(object);
+    }
+
+    private Name nameInHolders(final Object object)
+    {
+        final Name name = names.get(object);
+        return name != null ? name : BY_HOST.get(object.getClass().getNestHost()).get(object);
+    }
+
+    /** The objects in a map that {@link UsedConstants} has not entered have the names of the lower feature levels. */
+    private Name nameInMap(final Object object)
+    {
+        final ObjectKind kind = ObjectKind.of(object, true);
+        final Name name =
+            kind == null || kind == ObjectKind.OBJECT || kind == ObjectKind.RECORD ? nameInHolders(object) : null;
+        return name != null && name.key().startsWith(keyOf("")) ? name : null;
     }
 
     Object valueOf(final Name name) throws NoSuchFieldException

@@ -73,7 +73,9 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
     {
         if (isLevel7 && constantsOfLevel7 == null)
         {
-            constantsOfLevel7 = new Constants(Stream.empty(), configs(), findConstantsOf(game));
+            final UsedConstants found = findConstantsOf(game);
+            constantsOfLevel7 =
+                new Constants(found.entersAllMaps ? Stream.empty() : holdersWith(game), configs(), found);
         }
         else if (!isLevel7 && constants == null)
         {

@@ -53,6 +53,9 @@ final class UsedConstants
     {
     }
 
+    /** False without the edition, where a map that can change may be a cache with other contents in each process. */
+    final boolean entersAllMaps;
+
     private final Map<Object, Name> names = new IdentityHashMap<>();
     private final Map<Name, Object> values = new HashMap<>();
     private final Map<Class<?>, Map<Object, Name>> aroundClass = new ConcurrentHashMap<>();
@@ -63,6 +66,7 @@ final class UsedConstants
     UsedConstants(final Class<?> game, final List<Class<?>> holders)
     {
         this.game = game;
+        entersAllMaps = Editions.of(game) > 0;
         listed = Set.copyOf(Editions.linesOf(game.getClassLoader(), Editions.CLASSES));
         final Deque<Named> due = new ArrayDeque<>();
         usedFields(holders).forEach((field) -> due.add(new Named(Constants.valueOf(field), Name.of(field), 0)));
@@ -230,7 +234,7 @@ final class UsedConstants
                 .filter((it) -> !it.getType().isPrimitive() && (kind == ObjectKind.RECORD || isOfProject(
                 it.getDeclaringClass()))).forEach((it) -> parts.put(it.getName(), ObjectFields.valueOf(it, value)));
         }
-        else if (kind != null)
+        else if (kind != null && (entersAllMaps || !mayBeCache(value)))
         {
             final List<?> elements = elementsOf(value);
             for (int i = 0; i < elements.size(); i++)
@@ -241,6 +245,13 @@ final class UsedConstants
 
         parts.values().removeIf((it) -> it == null || ObjectKind.isValue(it) && !(it instanceof String));
         return parts;
+    }
+
+    private static boolean mayBeCache(final Object value)
+    {
+        return value instanceof HashMap<?, ?> || value instanceof TreeMap<?, ?> ||
+            value instanceof IdentityHashMap<?, ?> ||
+            value instanceof Map<?, ?> && value.getClass().getSimpleName().startsWith("Synchronized");
     }
 
     private static List<?> elementsOf(final Object value)

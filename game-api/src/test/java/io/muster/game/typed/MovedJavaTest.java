@@ -2,6 +2,7 @@ package io.muster.game.typed;
 
 import io.muster.game.typed.Attic.Cell;
 import org.agrona.collections.IntArrayList;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -113,6 +114,25 @@ class MovedJavaTest
 
         final List<?> copy = (List<?>)restored(test, new AtticType()).state().anything;
         IntStream.range(0, copy.size()).forEach((i) -> assertSame(Attic.named().get(i), copy.get(i), "at " + i));
+    }
+
+    @Test
+    void shouldCopyFromACacheThatEarlierInstancesHaveFilled()
+    {
+        Pantry.CACHE.put("forest", new int[]{ 1 });
+        final TypedRehearsal<Pantry.Shelf> pantry = new TypedRehearsal<>(new PantryType(), 1);
+        pantry.state().anything = List.of(Pantry.CACHE.get("forest"), Pantry.JARS.get("honey"));
+        final byte[] snapshot = pantry.rehearsal().snapshot();
+
+        Pantry.CACHE.clear();
+        Pantry.CACHE.put("desert", new int[]{ 2 });
+        final TypedRehearsal<Pantry.Shelf> elsewhere = new TypedRehearsal<>(new PantryType(), 1);
+        elsewhere.rehearsal().game().restore(new UnsafeBuffer(snapshot), 0, snapshot.length);
+        Pantry.CACHE.clear();
+
+        final List<?> copy = (List<?>)elsewhere.state().anything;
+        assertArrayEquals(new int[]{ 1 }, (int[])copy.get(0));
+        assertSame(Pantry.JARS.get("honey"), copy.get(1));
     }
 
     @Test
