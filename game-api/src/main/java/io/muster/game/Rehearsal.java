@@ -328,7 +328,7 @@ public final class Rehearsal extends LegacyRehearsal
         {
             for (int seat = 0; seat < seatsMax() && !isOver(); seat++)
             {
-                if (targetOf(seat) != null)
+                if (transfers.isStrict(seat))
                 {
                     refuseTransfer(seat, "INSTANCE_MATCHED");
                 }

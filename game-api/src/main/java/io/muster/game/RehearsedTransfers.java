@@ -16,7 +16,7 @@ final class RehearsedTransfers
     /** By user id, the last departure of each player that has left in a group. */
     private final Map<Long, Departure> departures = new HashMap<>();
 
-    private record Request(int[] seats, TransferTarget target, long tick, boolean holdsEnd)
+    private record Request(int[] seats, TransferTarget target, long tick, boolean isStrict)
     {
     }
 
@@ -34,7 +34,7 @@ final class RehearsedTransfers
         Arrays.stream(members).forEach((seat) -> open.put(seat, request));
     }
 
-    /** Without the edition a single transfer holds up no end, since tests written for 0.4 expect the end at once. */
+    /** Without the edition a single transfer has no effect until its test answers, as tests written for 0.4 expect. */
     void ask(final GameRunner runner, final int seat, final Destination destination)
     {
         final boolean hasEdition = Editions.of(runner.setup().type().getClass()) > 0;
@@ -45,6 +45,12 @@ final class RehearsedTransfers
     TransferTarget targetOf(final int seat)
     {
         return open.containsKey(seat) ? open.get(seat).target : null;
+    }
+
+    /** True if a seat has an open request to which the rehearsal applies the rules of a server. */
+    boolean isStrict(final int seat)
+    {
+        return open.containsKey(seat) && open.get(seat).isStrict;
     }
 
     int[] groupOf(final int seat)
@@ -61,7 +67,7 @@ final class RehearsedTransfers
     /** Older requests do not hold up the end of a game, since many tests never answer them. */
     boolean isAwaited(final GameRunner runner)
     {
-        return open.values().stream().anyMatch((it) -> it.holdsEnd && it.tick == runner.stage().tick());
+        return open.values().stream().anyMatch((it) -> it.isStrict && it.tick == runner.stage().tick());
     }
 
     void onDeparted(final Player player, final int seat, final Destination destination)

@@ -174,10 +174,14 @@ class GroupRehearsalTest
 
         arena.stage.transfer(0, Destination.area("town"));
         match.tick();
+        assertEquals(Destination.area("town"), match.transferOf(0), "without the edition, the test answers");
+
+        arena.stage.transfer(new int[]{ 0 }, Destination.area("town"));
+        match.tick();
         assertNull(match.targetOf(0));
 
         arena.stage.result(1);
-        arena.stage.transfer(0, Destination.area("town"));
+        arena.stage.transfer(new int[]{ 0 }, Destination.area("town"));
         match.tick();
 
         assertEquals(Destination.area("town"), match.targetOf(0));
