@@ -198,9 +198,13 @@ public final class GroupRequests
         }
 
         creations.finish(command.key(), refusal);
-        if (caller != NONE)
+        if (refusal == RefusalCode.REQUEST_PENDING)
         {
             events.transferFailed(caller, refusal, causeId, CauseText.NONE);
+        }
+        else if (caller != NONE)
+        {
+            notifyRefused(caller, refusal);
         }
     }
 

@@ -355,6 +355,19 @@ class FromAnAreaTest
         assertEquals(List.of("9 failed INSTANCE_NOT_STARTED cause 0"), it.toPlayers.take());
     }
 
+    @Test
+    void shouldTellTheWholePartyThatTheInstanceOfAServiceIsRefused()
+    {
+        final int caller = enterAccount();
+        it.enter(1, 2);
+        it.party(1, caller, 1, 2);
+        create(5);
+
+        assertEquals(List.of("created 0 PARTY_TOO_LARGE done"), it.toWorld.take());
+        assertEquals(List.of("9 failed PARTY_TOO_LARGE cause 0", "1 failed PARTY_TOO_LARGE cause 0",
+            "2 failed PARTY_TOO_LARGE cause 0"), it.toPlayers.take());
+    }
+
     private int enterAccount()
     {
         it.send(it.session, (batch) -> batch.enterAccount(30, ACCOUNT, 0, "ann"));
