@@ -67,7 +67,7 @@ public final class GroupCalls
      * Asks the game for a free seat for each member. If all are granted, the host continues with a
      * {@link GameRunner#join} for each, and vacates no seat in between.
      *
-     * @return the index of the member that the game has declined, or -1.
+     * @return the index of the member that the game has declined, or at whose attempt it has ended; or -1.
      */
     public static int joinAttempt(final GameRunner runner, final int[] seats, final List<Player> members)
     {
@@ -79,6 +79,10 @@ public final class GroupCalls
                 return i;
             }
             runner.listener.onMemberAccepted();
+            if (runner.isEnding())
+            {
+                return i;
+            }
         }
         return -1;
     }

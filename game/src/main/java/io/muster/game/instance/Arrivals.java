@@ -116,6 +116,8 @@ final class Arrivals
         }
         if (isAccepted(nowNs))
         {
+            // The master seats nobody before the last acceptance, and would refuse what the first join asks for.
+            joining.forEach(instance::accept);
             joining.forEach((member) -> instance.seat(member.seat(), member, nowNs));
             joining.clear();
         }

@@ -304,6 +304,7 @@ public final class Instance implements InstanceAccounts.JoinListener
             declineForGame(offer);
             return false;
         }
+        accept(offer);
         seat(place, offer, nowNs);
         if (offer.journey().refusal() != RefusalCode.NONE)
         {
@@ -329,10 +330,14 @@ public final class Instance implements InstanceAccounts.JoinListener
         return true;
     }
 
+    void accept(final SeatOffer offer)
+    {
+        host.master().seatAccepted(id, offer.player().userId(), offer.eventSeq());
+    }
+
     void seat(final int place, final SeatOffer offer, final long nowNs)
     {
         seats.take(place, offer, nowNs);
-        host.master().seatAccepted(id, offer.player().userId(), offer.eventSeq());
         runner.join(place, offer.player());
     }
 

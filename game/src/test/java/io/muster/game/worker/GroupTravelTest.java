@@ -166,6 +166,27 @@ class GroupTravelTest
     }
 
     @Test
+    void shouldAcceptAllMembersBeforeTheFirstJoinAsksForATransfer()
+    {
+        start();
+        worker.offer(0, "passing", 2, NONE);
+        worker.offer(1, "passing", 2, NONE);
+
+        assertEquals(List.of("accepted 1", "accepted 2", "send 1", "send 2"), worker.commands());
+    }
+
+    @Test
+    void shouldJoinNobodyIfTheGameEndsAtTheLastAttempt()
+    {
+        start();
+        worker.offer(0, "ada", 2, NONE);
+        worker.offer(1, "fatal", 2, NONE);
+
+        assertEquals(List.of("attempt 0", "attempt 1", "terminate"), game.take());
+        assertEquals("declined 2 INSTANCE_ENDED", worker.commands().get(0));
+    }
+
+    @Test
     void shouldJoinNobodyIfTheGameDeclinesOne()
     {
         start();

@@ -77,6 +77,10 @@ final class PortalGame implements Game
     public boolean joinAttempt(final int seat, final Player player)
     {
         calls.add("attempt " + seat);
+        if (player.name().equals("fatal"))
+        {
+            stage.end();
+        }
         return !player.name().equals("unwanted") || stage.decline("Not you");
     }
 
@@ -84,6 +88,10 @@ final class PortalGame implements Game
     public void join(final int seat, final Player player)
     {
         calls.add("join " + seat);
+        if (player.name().equals("passing"))
+        {
+            stage.transfer(seat, Destination.area("town"));
+        }
     }
 
     @Override
