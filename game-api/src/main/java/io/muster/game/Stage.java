@@ -340,8 +340,9 @@ public interface Stage extends LegacyStage
      * Ends the game as soon as the calling method returns. {@link Game#terminate()} is the last method called. Players
      * still receive what was sent to them.
      * <p>
-     * From feature level 7 on, {@code terminate} waits for the replies to the game's transfers. Meanwhile the game gets
-     * {@link Game#handOver} and {@link Game#leave}, but no input, timer, tick or new player.
+     * With the {@link Edition}, or while a group is on its way, {@code terminate} waits for the replies to the game's
+     * transfers. Meanwhile the game gets {@link Game#handOver} and {@link Game#leave}, but no input, timer, tick or new
+     * player.
      */
     void end();
 
@@ -448,12 +449,18 @@ public interface Stage extends LegacyStage
     }
 
     /**
-     * Returns the feature level that the cluster had when this instance started, and 5 for any level below 6. It is the
-     * same on a standby and in a replay. A rehearsal has the newest level.
+     * Returns 6 if the cluster had feature level 6 or more when this instance started, and otherwise 5. It is the same
+     * on a standby and in a replay. A rehearsal has the newest level.
      */
     default int featureLevel()
     {
         return 6;
+    }
+
+    /** As {@link #featureLevel}, but also tells the levels above 6 apart. */
+    default int exactFeatureLevel()
+    {
+        return featureLevel();
     }
 
     /**

@@ -376,9 +376,15 @@ final class GameStage implements Stage
         return areDisconnected[seat];
     }
 
-    /** The instances of level 6 have a key, which journals and seeds carry. */
     @Override
     public int featureLevel()
+    {
+        return Math.min(6, exactFeatureLevel());
+    }
+
+    /** The instances of level 6 have a key, which journals and seeds carry. */
+    @Override
+    public int exactFeatureLevel()
     {
         return level != 0 ? level : random.key().capacity() > 0 ? 6 : 5;
     }

@@ -184,7 +184,7 @@ public abstract class TypedGame<S> implements Game
         seenTicks = new int[stage.seatsMax()];
         history = new History(type.rewindTicks, slots.length);
         isExact = shape.format() == 2 || stage.featureLevel() >= EXACT_LEVEL;
-        isLevel7 = stage.featureLevel() >= VIEWS_LEVEL;
+        isLevel7 = stage.exactFeatureLevel() >= VIEWS_LEVEL;
         if (isLevel7)
         {
             // The first instance finds the constants before it can fill a static cache.

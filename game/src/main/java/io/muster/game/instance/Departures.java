@@ -68,7 +68,7 @@ final class Departures
     /** The level of the instance decides, since a primary and its standby learn of a new level at different steps. */
     private boolean knowsGroups()
     {
-        return instance.runner.stage().featureLevel() >= Capability.GROUP_TRAVEL.level();
+        return instance.runner.stage().exactFeatureLevel() >= Capability.GROUP_TRAVEL.level();
     }
 
     /** True if a seed has all that is pending. */

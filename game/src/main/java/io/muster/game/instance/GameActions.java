@@ -262,7 +262,7 @@ final class GameActions implements GameListener
     @Override
     public boolean awaitsTransfers()
     {
-        return departures.requests.areAwaited(runner.stage().tick(), runner.setup().type().ticksPerSecond());
+        return departures.requests.areAwaited(runner.stage().tick(), runner.setup().type());
     }
 
     @Override

@@ -6,8 +6,10 @@ import io.muster.codecs.RequestGroupTransferDecoder;
 import io.muster.codecs.StandbyRequestDecoder;
 import io.muster.codecs.StandbyRequestEncoder;
 import io.muster.game.Game;
+import io.muster.game.GameType;
 import io.muster.game.Stage;
 import io.muster.game.output.StepBuffer;
+import io.muster.game.runner.Editions;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -95,10 +97,15 @@ final class OpenRequests
         endTick = endTick == NOT_ENDED ? tick : endTick;
     }
 
-    /** True if a game that has ended shall still wait for a reply. */
-    boolean areAwaited(final long tick, final int ticksPerSecond)
+    /**
+     * True if a game that has ended shall still wait for a reply. A game without the edition that sends no group
+     * expects no call between its end and {@code terminate}: it could pay a player at the end, and again in
+     * {@code leave}.
+     */
+    boolean areAwaited(final long tick, final GameType type)
     {
-        return !byId.isEmpty() && tick - endTick < (long)END_WAIT_SECONDS_MAX * ticksPerSecond;
+        return !byId.isEmpty() && tick - endTick < (long)END_WAIT_SECONDS_MAX * type.ticksPerSecond() &&
+            (Editions.of(type.getClass()) > 0 || oldestOf(Game.NO_SEAT) != 0);
     }
 
     void repeat(final MasterPublisher master)

@@ -107,7 +107,8 @@ final class GameStateWriter
     /** Below level 7, the key of the random numbers tells the level of an instance. */
     static short levelOf(final Stage stage)
     {
-        return (short)(stage.featureLevel() < GameStateEncoder.featureLevelSinceVersion() ? 0 : stage.featureLevel());
+        final int level = stage.exactFeatureLevel();
+        return (short)(level < GameStateEncoder.featureLevelSinceVersion() ? 0 : level);
     }
 
     private void writeAttributes(final InstanceDescription description)

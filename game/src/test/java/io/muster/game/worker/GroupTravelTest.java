@@ -235,6 +235,17 @@ class GroupTravelTest
     }
 
     @Test
+    void shouldEndAtOnceAfterASingleTransferWithoutTheEdition()
+    {
+        worker = new TravelFixture(game, capture.journal(), false);
+        start("ada");
+
+        worker.input("home end");
+
+        assertEquals(List.of("terminate"), game.take());
+    }
+
+    @Test
     void shouldEndAfterARefusal()
     {
         start("ada");

@@ -103,8 +103,9 @@ class JournalReplayTest
 
         for (final int level : levels)
         {
-            assertEquals(level, capture.replay(level, List.of(arena), 1).stage().featureLevel());
-            assertEquals(level, capture.replay(level, List.of(arena), 2).stage().featureLevel());
+            assertEquals(level, capture.replay(level, List.of(arena), 1).stage().exactFeatureLevel());
+            assertEquals(level, capture.replay(level, List.of(arena), 2).stage().exactFeatureLevel());
+            assertEquals(Math.min(6, level), capture.replay(level, List.of(arena), 1).stage().featureLevel());
         }
     }
 

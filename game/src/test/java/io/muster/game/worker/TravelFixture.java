@@ -11,10 +11,14 @@ import io.muster.codecs.RequestGroupTransferDecoder;
 import io.muster.codecs.RequestTransferDecoder;
 import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.game.Destination;
+import io.muster.game.GameType;
 import io.muster.game.journal.Journal;
 import io.muster.game.store.Journey;
 import org.agrona.DirectBuffer;
 
+import java.lang.reflect.Proxy;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +26,10 @@ import java.util.List;
 /** A worker with the {@link PortalGame} as instance 1, and the master's messages about transfers. */
 final class TravelFixture
 {
+    /** A node reads the edition from the loader of a game's type. */
+    private static final ClassLoader EDITION = new URLClassLoader(
+        new URL[]{ TravelFixture.class.getResource("/edition/") }, TravelFixture.class.getClassLoader());
+
     final PortalGame.Type type;
     final WorkerFixture node;
 
@@ -30,8 +38,14 @@ final class TravelFixture
 
     TravelFixture(final PortalGame.Type type, final Journal journal)
     {
+        this(type, journal, true);
+    }
+
+    TravelFixture(final PortalGame.Type type, final Journal journal, final boolean hasEdition)
+    {
         this.type = type;
-        node = new WorkerFixture(WorkerFixture.LIMITS, journal, type);
+        node = new WorkerFixture(WorkerFixture.LIMITS, journal, !hasEdition ? type : (GameType)Proxy.newProxyInstance(
+            EDITION, new Class<?>[]{ GameType.class }, (proxy, method, values) -> method.invoke(type, values)));
         node.summary = TravelFixture::summaryOf;
     }
 
