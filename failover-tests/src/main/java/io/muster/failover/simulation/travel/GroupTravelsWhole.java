@@ -57,24 +57,24 @@ final class GroupTravelsWhole implements Invariant, EventObserver
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final UnsafeBuffer data = new UnsafeBuffer(0, 0);
     /** By a new dungeon, the users that must be the first. */
-    private final Map<Long, Group> planned = new HashMap<>();
+    private final Map<Long, UserGroup> planned = new HashMap<>();
     /** By user, the latest group that its game was asked to hand over. */
-    private final Map<Long, Group> departures = new HashMap<>();
+    private final Map<Long, UserGroup> departures = new HashMap<>();
     /** By user, the group of its latest offer. */
-    private final Map<Long, Group> offers = new HashMap<>();
-    private final Map<Luggage, Group> offersByLuggage = new HashMap<>();
+    private final Map<Long, UserGroup> offers = new HashMap<>();
+    private final Map<Luggage, UserGroup> offersByLuggage = new HashMap<>();
     private final Set<Luggage> returnsAskedByGame = new HashSet<>();
     /** By user, the instance that has handed it over, until its next seat. */
     private final Map<Long, Long> sources = new HashMap<>();
     /** By instance, the users to which the present entry has granted seats. */
     private final Map<Long, Set<Long>> granted = new HashMap<>();
-    private final List<Group> offersDue = new ArrayList<>();
-    private final List<Group> grantsDue = new ArrayList<>();
+    private final List<UserGroup> offersDue = new ArrayList<>();
+    private final List<UserGroup> grantsDue = new ArrayList<>();
     private TableScan members;
-    private Group offered;
+    private UserGroup offered;
 
     /** Users that go to an instance together. */
-    private static final class Group
+    private static final class UserGroup
     {
         final long instanceId;
         final Set<Long> userIds = new TreeSet<>();
@@ -84,7 +84,7 @@ final class GroupTravelsWhole implements Invariant, EventObserver
         boolean isAskedByGame;
         String order = "";
 
-        Group(final long instanceId)
+        UserGroup(final long instanceId)
         {
             this.instanceId = instanceId;
         }
@@ -140,7 +140,7 @@ final class GroupTravelsWhole implements Invariant, EventObserver
             return;
         }
 
-        final Group group = new Group(start.instanceId());
+        final UserGroup group = new UserGroup(start.instanceId());
         final long partyId = plan.isParty() ? members.get(plan.members().get(0), "party") : 0;
         group.userIds.addAll(partyId == 0 ? plan.members() :
             members.ids().stream().filter((userId) -> members.get(userId, "party") == partyId).toList());
@@ -152,7 +152,7 @@ final class GroupTravelsWhole implements Invariant, EventObserver
 
     private void on(final HandOverGroupDecoder event)
     {
-        final Group group = new Group(event.toInstanceId());
+        final UserGroup group = new UserGroup(event.toInstanceId());
         group.isAskedByGame = event.requestId() != 0;
         if (event.code() == RefusalCode.NONE)
         {
@@ -166,7 +166,7 @@ final class GroupTravelsWhole implements Invariant, EventObserver
         final long userId = offer.userId();
         if (offered == null || offered.userIds.size() >= offered.size)
         {
-            offered = new Group(offer.instanceId());
+            offered = new UserGroup(offer.instanceId());
             offered.size = offer.groupSize() == OfferSeatDecoder.groupSizeNullValue() ? 1 :
                 Math.max(1, offer.groupSize());
             offersDue.add(offered);
@@ -178,7 +178,7 @@ final class GroupTravelsWhole implements Invariant, EventObserver
         offer.skipName();
         offer.wrapJoinData(data);
         final Luggage luggage = Luggage.of(data);
-        final Group departure = departures.get(userId);
+        final UserGroup departure = departures.get(userId);
         final boolean hasLeftWithGroup =
             luggage != null && departure != null && departure.instanceId == luggage.targetId();
         if (offer.arrival() == ArrivalKind.TRANSFERRED)
@@ -222,17 +222,17 @@ final class GroupTravelsWhole implements Invariant, EventObserver
     public void onWitnessed(
         final SimulatedReplica replica, final LogEntry entry, final ApplyResult outcome, final ApplyResult expected)
     {
-        for (final Group group : offersDue)
+        for (final UserGroup group : offersDue)
         {
             check(group.userIds.size() == group.size && group.userIds.containsAll(group.required),
                 entry + " offers " + group + ", of " + group.size + " with " + group.required);
         }
-        for (final Group group : new LinkedHashSet<>(grantsDue))
+        for (final UserGroup group : new LinkedHashSet<>(grantsDue))
         {
             final Set<Long> userIds = granted.getOrDefault(group.instanceId, Set.of());
             check(userIds.containsAll(group.userIds), entry + " grants seats to " + userIds + " of " + group);
             groupsArrived += group.size > 1 ? 1 : 0;
-            final Group plan = planned.remove(group.instanceId);
+            final UserGroup plan = planned.remove(group.instanceId);
             if (plan != null)
             {
                 check(userIds.equals(plan.userIds), entry + " grants seats to " + userIds + " instead of " + plan);
@@ -250,7 +250,7 @@ final class GroupTravelsWhole implements Invariant, EventObserver
     {
         for (final Player player : players)
         {
-            final Group group = offersByLuggage.get(player.joinData(Luggage.class));
+            final UserGroup group = offersByLuggage.get(player.joinData(Luggage.class));
             final List<Long> userIds = players.stream().map(Player::userId).toList();
             check(player.arrival() != Arrival.TRANSFERRED || group != null && userIds.containsAll(group.userIds),
                 "a game gets join for " + userIds + " of " + group);

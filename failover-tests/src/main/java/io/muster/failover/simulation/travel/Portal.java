@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class Portal
 {
     @Saved
-    record Orders(List<String> paid, List<String> refunded)
+    record Receipts(List<String> paid, List<String> refunded)
     {
     }
 
@@ -27,8 +27,8 @@ final class Portal
     @Callable
     void open(final Call call, final String order, final long userId, final boolean isParty, final boolean isBroken)
     {
-        final Orders orders = call.load(Orders.class);
-        call.save(new Orders(with(orders.paid, order), orders.refunded));
+        final Receipts orders = call.load(Receipts.class);
+        call.save(new Receipts(with(orders.paid, order), orders.refunded));
         final NewInstance dungeon = new Plan(List.of(userId), isParty, isBroken, order).dungeon();
         if (isParty)
         {
@@ -43,8 +43,8 @@ final class Portal
     @On(Hook.TIMER)
     void refund(final Call call, final Refund refund)
     {
-        final Orders orders = call.load(Orders.class);
-        call.save(new Orders(orders.paid, with(orders.refunded, refund.order)));
+        final Receipts orders = call.load(Receipts.class);
+        call.save(new Receipts(orders.paid, with(orders.refunded, refund.order)));
     }
 
     private static List<String> with(final List<String> list, final String last)

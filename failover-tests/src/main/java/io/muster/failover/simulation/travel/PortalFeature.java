@@ -95,7 +95,7 @@ public final class PortalFeature implements SimulatedFeature
             .stream().noneMatch(Owners::isAccount), "an order still waits");
         for (final SimulatedPlayer player : world.players().players())
         {
-            final Portal.Orders orders = ordersOf(player);
+            final Portal.Receipts orders = ordersOf(player);
             for (final String order : orders.paid())
             {
                 final boolean isSeated = travel.invariant.orders.getOrDefault(order, false);
@@ -111,12 +111,12 @@ public final class PortalFeature implements SimulatedFeature
         return ordersOf(player).refunded().size();
     }
 
-    private Portal.Orders ordersOf(final SimulatedPlayer player)
+    private Portal.Receipts ordersOf(final SimulatedPlayer player)
     {
         final long accountId = store.accountOf(player);
         return (accountId == 0 ? Stream.<Document>empty() : store.rows().peek(accountId).documents().stream())
-            .filter((it) -> it.collection() == Keyword.of("orders")).findFirst()
-            .map((it) -> JsonValues.read(new String(it.contents(), StandardCharsets.UTF_8), Portal.Orders.class))
-            .orElse(new Portal.Orders(List.of(), List.of()));
+            .filter((it) -> it.collection() == Keyword.of("receipts")).findFirst()
+            .map((it) -> JsonValues.read(new String(it.contents(), StandardCharsets.UTF_8), Portal.Receipts.class))
+            .orElse(new Portal.Receipts(List.of(), List.of()));
     }
 }

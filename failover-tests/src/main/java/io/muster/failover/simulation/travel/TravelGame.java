@@ -178,7 +178,7 @@ final class TravelGame implements Game
         rules.awaited.put(key, userIdsOf(IntStream.range(0, asked.length).filter((seat) -> asked[seat] != 0)));
     }
 
-    private void obey(final TravelRules.Order order)
+    private void obey(final TravelRules.ScriptedTransfer order)
     {
         final int[] seats = freeToGo().filter((it) -> order.plan.members().contains(stage.player(it).userId()))
             .toArray();

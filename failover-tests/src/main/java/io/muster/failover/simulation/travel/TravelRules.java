@@ -25,7 +25,7 @@ public final class TravelRules
     /** The players of the calls of {@code join} in dungeons. */
     public final List<Player> joined = new ArrayList<>();
 
-    final List<Order> orders = new ArrayList<>();
+    final List<ScriptedTransfer> orders = new ArrayList<>();
     /** By the key of an instance, the users for which its game awaits the end of a transfer. */
     final Map<Long, List<Long>> awaited = new TreeMap<>();
     boolean isRandom;
@@ -36,14 +36,14 @@ public final class TravelRules
     }
 
     /** A transfer that a script asks of the town of a user. */
-    static final class Order
+    static final class ScriptedTransfer
     {
         final Plan plan;
         /** The tick in which the first copy of the town has asked, so that a standby repeats it; 0 before. */
         long tick;
         long townKey;
 
-        Order(final Plan plan)
+        ScriptedTransfer(final Plan plan)
         {
             this.plan = plan;
         }
@@ -52,12 +52,12 @@ public final class TravelRules
     /** Lets the town of the first user send some users into a new dungeon. */
     public void send(final List<Long> userIds, final boolean isBroken)
     {
-        orders.add(new Order(new Plan(userIds, false, isBroken, "")));
+        orders.add(new ScriptedTransfer(new Plan(userIds, false, isBroken, "")));
     }
 
     /** Lets the town of a user send its party into a new dungeon. */
     public void sendParty(final long userId)
     {
-        orders.add(new Order(new Plan(List.of(userId), true, false, "")));
+        orders.add(new ScriptedTransfer(new Plan(List.of(userId), true, false, "")));
     }
 }
