@@ -60,6 +60,8 @@ public enum Capability
     GROUP_TRAVEL(7),
     /** Games that keep the seats of disconnected players for a time of their own. */
     GAME_GRACE_TIMES(7),
+    /** A deployed game with the name of a sample stays an own game when a node declares its samples. */
+    NAMES_OF_SAMPLES(7),
 
     /** Checks that keep deleted and invented accounts out of guilds and leaderboards. */
     CHECKED_ACCOUNTS(7);

@@ -72,6 +72,9 @@ public final class GameTypeRegistry
     private static GameTypeRegistry of(final List<GameType> found, final String names, final List<GameJar> jars)
     {
         final List<GameType> sorted = new ArrayList<>(found);
+        // The samples have common names, such as lobby, so a project's game takes the place of a sample.
+        final List<GameType> own = found.stream().filter((type) -> !SampleSwitch.isSample(type)).toList();
+        sorted.removeIf((type) -> SampleSwitch.isSample(type) && has(own, type));
         sorted.sort(Comparator.comparing(GameType::name));
         for (int i = 0; i < sorted.size(); i++)
         {

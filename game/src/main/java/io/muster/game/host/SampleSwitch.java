@@ -39,7 +39,7 @@ final class SampleSwitch
         hasOwnGames = !own.isEmpty();
     }
 
-    private static boolean isSample(final GameType type)
+    static boolean isSample(final GameType type)
     {
         return type.getClass().getPackageName().equals(Arena.class.getPackageName());
     }

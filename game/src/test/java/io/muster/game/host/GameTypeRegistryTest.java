@@ -3,6 +3,7 @@ package io.muster.game.host;
 import io.muster.game.Attribute;
 import io.muster.game.Game;
 import io.muster.game.GameType;
+import io.muster.game.samples.Lobby;
 import io.muster.game.worker.ScriptedGame;
 import io.muster.node.error.CodedException;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,14 @@ class GameTypeRegistryTest
         assertEquals("arena", GameTypeRegistry.onClassPath(" arena ").names());
         assertEquals("connect-four,arena", GameTypeRegistry.onClassPath("connect-four , arena").names());
         assertEquals(16, GameTypeRegistry.onClassPath("arena").offers().get(0).seatsMax());
+    }
+
+    @Test
+    void shouldLetAGameTakeTheNameOfASample()
+    {
+        final GameType own = new SimpleGameType("lobby", 10, 1, 2);
+
+        assertEquals(List.of(own), GameTypeRegistry.of(List.of(new Lobby.Type(), own), "").types());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.muster.master.engine.command;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.DeclareSamplesDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.Keyword;
@@ -75,7 +76,10 @@ public final class Samples implements Feature
 
     private void add(final GameOffer game, final DeclareSamplesDecoder.SamplesDecoder declared)
     {
-        while (declared.hasNext())
+        final boolean isDeployed = directories.settings().level().has(Capability.NAMES_OF_SAMPLES) &&
+            directories.versions().firstOfType(directories.gameTypes().numberOf(game.typeHead(), game.typeTail())) !=
+            Slab.NONE;
+        while (!isDeployed && declared.hasNext())
         {
             declared.next().getGameType(type.byteArray(), 0);
             if (game.isOf(GameTypes.head(type, 0), GameTypes.tail(type, 0)))

@@ -4,6 +4,7 @@ import io.muster.codecs.AnnounceTypesEncoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeVersionEncoder;
+import io.muster.codecs.DeclareSamplesEncoder;
 import io.muster.codecs.DefineAreaEncoder;
 import io.muster.codecs.DescribeGameEncoder;
 import io.muster.codecs.DescribeVersionEncoder;
@@ -197,6 +198,22 @@ class VersionsTest
         game.send((it) -> it.ended(1));
         log.advance(100);
         assertFalse(column("versions", "version").contains("a"));
+    }
+
+    @Test
+    void shouldNotTakeADeployedGameForTheSampleOfItsName()
+    {
+        log.raiseFeatureLevel(Capability.NAMES_OF_SAMPLES.level());
+
+        TestNode.game(log, 5, 7, "arena", GAME).up().send((it) -> it.add((into, at) ->
+        {
+            final DeclareSamplesEncoder command = new DeclareSamplesEncoder().wrapAndApplyHeader(into, at, header);
+            command.samplesCount(2).next().gameType("arena").board(0).next().gameType(GAME).board(0);
+            return command.encodedLength();
+        }));
+
+        assertEquals(List.of("arena"), column("samples", "game").stream()
+            .filter((it) -> it.equals("arena") || it.equals(GAME)).toList());
     }
 
     private RefusalCode deploy(final String name, final long types, final int share, final byte[]... definitions)
