@@ -19,6 +19,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +29,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 
 /** The source file of a {@link BotScript}, compiled with the classes and the libraries of its project. */
 public final class BotScriptFile implements AutoCloseable
@@ -71,8 +75,11 @@ public final class BotScriptFile implements AutoCloseable
         {
             out.append("Building ").append(name).append(" ...\n").flush();
             final List<Path> classPath = new ArrayList<>(List.of(classes));
-            projectRoot().map((root) -> Project.of(root, root.resolve("target/bots"), false))
-                .ifPresent((project) -> classPath.add(project.build("", project.bundle())));
+            final Optional<Path> root = projectRoot();
+            if (root.isPresent())
+            {
+                classPath.add(build(root.get()));
+            }
             compile(source, prefix, classPath, out);
             final URL[] urls = new URL[classPath.size()];
             for (int i = 0; i < urls.length; i++)
@@ -93,6 +100,17 @@ public final class BotScriptFile implements AutoCloseable
         catch (final IOException ex)
         {
             throw ErrorCode.BUILD_FAILED.exception("cannot compile " + file + ": " + ex, ex);
+        }
+    }
+
+    /** Several processes of bots may run one project, so they build in turn, and each gets a jar of its own. */
+    private Path build(final Path root) throws IOException
+    {
+        final Path target = Files.createDirectories(root.resolve("target"));
+        try (FileChannel turn = FileChannel.open(target.resolve("bots.lock"), CREATE, WRITE))
+        {
+            turn.lock();
+            return Project.of(root, target.resolve("bots"), false).build("", classes.resolve("project.jar"));
         }
     }
 
