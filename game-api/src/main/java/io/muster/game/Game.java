@@ -99,6 +99,7 @@ public interface Game extends LegacyGame
     /**
      * Handles a {@link Stage#transfer} for which there is no seat. The player stays. For a group it is called for each
      * member after any failure; for a member that had left, right after its {@link #join} as {@link Arrival#RETURNED}.
+     * If {@link Stage#transferParty} is refused at once, as for an unknown target, it is called only for that seat.
      * Below feature level 7 the call can be lost if the game node fails meanwhile.
      *
      * @param code the name of a refusal code of the protocol, such as {@code AREA_FULL}.
