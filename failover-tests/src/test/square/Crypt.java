@@ -2,18 +2,18 @@ package games.square;
 
 import io.muster.game.Destination;
 import io.muster.game.Player;
-import io.muster.game.typed.Input;
 import io.muster.game.typed.Rules;
 import io.muster.game.typed.TypedGame;
 import org.agrona.DirectBuffer;
 
-/** The dungeon of a party from the {@link Village}. Each player finds as much gold as the level is deep. */
+/** The dungeon of a party from the {@link Village}. Each player finds the depth times the players in gold. */
 @Rules(name = "crypt", seatsMax = 4, playersMayCreate = false)
 public final class Crypt extends TypedGame<Crypt.Vault>
 {
     static final class Vault
     {
         int depth;
+        int players;
     }
 
     @Override
@@ -29,12 +29,19 @@ public final class Crypt extends TypedGame<Crypt.Vault>
         return seat < state.depth && player.joinData(Village.Hero.class).name().equals(player.name());
     }
 
-    @Input
-    void ascend(final int seat)
+    @Override
+    public void join(final int seat, final Player player)
     {
-        for (int each = 0; each < stage.seatsMax(); each++)
+        state.players++;
+        stage.setTimer(0, 1);
+    }
+
+    @Override
+    public void timer(final int timer)
+    {
+        for (int seat = 0; seat < stage.seatsMax(); seat++)
         {
-            stage.transfer(each, Destination.area("village"));
+            stage.transfer(seat, Destination.area("village"));
         }
         stage.end();
     }
@@ -42,6 +49,6 @@ public final class Crypt extends TypedGame<Crypt.Vault>
     @Override
     public DirectBuffer handOver(final int seat, final Destination destination)
     {
-        return Player.joinDataOf(new Village.Hero(stage.player(seat).name(), state.depth));
+        return Player.joinDataOf(new Village.Hero(stage.player(seat).name(), state.depth * state.players));
     }
 }

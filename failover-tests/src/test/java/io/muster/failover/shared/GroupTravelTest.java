@@ -1,6 +1,7 @@
 package io.muster.failover.shared;
 
 import io.muster.client.party.PartyOptions;
+import io.muster.codecs.SeatReason;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A party goes from a town into its own dungeon and home, while a stranger stays in the town. */
 @OnSharedCluster
@@ -33,28 +35,28 @@ class GroupTravelTest
         final TestPlayer[] all = Stream.of("Greta", "Hugo", "Ilse").map(players::login).toArray(TestPlayer[]::new);
         final TestPlayer leader = all[0];
         final TestPlayer member = all[1];
-        final Mirror game = leader.mirrorStates();
         final Mirror town = all[2].mirrorStates();
         Stream.of(all).forEach((it) -> it.player().areas().enter("village"));
         leader.player().party().create(PartyOptions.DEFAULT.open());
         players.await(() -> leader.player().party().current().isPresent(), all);
         member.player().party().joinByCode(leader.player().party().current().orElseThrow().code());
-        players.await(() -> member.player().party().current().isPresent() && game.state().containsKey("gold") &&
+        players.await(() -> member.player().party().current().isPresent() && town.state().containsKey("gold") &&
             Stream.of(all).allMatch(TestPlayer::isSeated), all);
         final long townId = leader.player().instanceId();
 
-        send(leader, game.input("descend", Map.of("depth", 1), 0));
-        players.await(() -> has(town, "refusals", 2) && has(game, "refusals", 2) &&
-            member.player().instanceId() == townId, all);
+        send(leader, town.input("descend", Map.of("depth", 1), 0));
+        players.await(() -> has(town, "refusals", 2) && isBack(leader, townId) && isBack(member, townId), all);
+        assertTrue(has(town, "gold", 0), "a declined party has found gold");
 
-        send(leader, game.input("descend", Map.of("depth", 5), 0));
-        players.await(() -> has(game, "depth", 5) && member.player().instanceId() == leader.player().instanceId(), all);
-        assertEquals(townId, all[2].player().instanceId());
-
-        send(leader, game.input("ascend", Map.of(), 0));
-        players.await(
-            () -> has(town, "gold", 10) && Stream.of(all).allMatch((it) -> it.player().instanceId() == townId), all);
+        send(leader, town.input("descend", Map.of("depth", 5), 0));
+        players.await(() -> has(town, "gold", 2 * 5 * 2) && isBack(leader, townId) && isBack(member, townId), all);
+        assertNull(all[2].closed(), "the stranger has left the town");
         operator.run("area delete village");
+    }
+
+    private static boolean isBack(final TestPlayer player, final long townId)
+    {
+        return player.closed() == SeatReason.TRANSFERRED && player.player().instanceId() == townId;
     }
 
     private static void send(final TestPlayer player, final DirectBuffer input)
