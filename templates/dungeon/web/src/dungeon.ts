@@ -155,6 +155,7 @@ function drawHero(hero: Hero, figure: Figure, isOwn: boolean): void {
 
 function show(effect: Events['Effect'], room: DungeonRoom, heroes: Figures): void {
     const { sight, value } = effect;
+    const isAtLich = [...room.state.monsters.values()].some(it => it.kind === 'LICH' && distance(it, effect) < 16);
     const burst = (place: Point, tint: number, sound: 'blast' | 'spell' | 'hit'): void => {
         wave(place, value, tint);
         sparks(place, tint, 14, value);
@@ -163,7 +164,8 @@ function show(effect: Events['Effect'], room: DungeonRoom, heroes: Figures): voi
     switch (sight) {
     case 'HIT':
     case 'KILL':
-        number(effect, value, sight === 'KILL' ? 0xffe872 : 0xffffff);
+        // The numbers of the boss rise from its feet, and leave its face free.
+        number(isAtLich ? { x: effect.x, y: effect.y + 44 } : effect, value, sight === 'KILL' ? 0xffe872 : 0xffffff);
         sparks(effect, 0xffffff, 3, 18);
         return play(sight === 'KILL' ? 'kill' : 'hit');
     case 'HURT':
