@@ -70,7 +70,7 @@ class ArchiveDevIT
     }
 
     @Test
-    void shouldCreateTheDungeonGame()
+    void shouldCreateTheDungeonGame() throws IOException
     {
         final Path project = folder.resolve("my-game");
 
