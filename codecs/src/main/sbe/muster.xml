@@ -4832,6 +4832,7 @@
         <field name="requestId" id="1" type="int64" description="The last StandbyRequest of a seed has the last id that was used"/>
         <field name="endTick" id="4" type="int64" description="The tick in which the game has ended and begun to wait for the replies, or -1"/>
         <field name="seat" id="2" type="int16" description="Of a single player; -1 for a group"/>
+        <field name="firstUserId" id="5" type="int64" description="Of a group; 0 for a single player"/>
         <data name="message" id="3" type="varMessage" description="The command; empty in the last StandbyRequest"/>
     </sbe:message>
     <sbe:message name="AreaRecord" id="790" semanticType="master>master" sinceVersion="5" description="An area, with the fields of DefineArea">

@@ -42,7 +42,7 @@ final class Departures
         if (command != null && knowsGroups())
         {
             requests.nextId();
-            requests.open(seat.number, command);
+            requests.open(seat.number, 0, command);
         }
     }
 
@@ -53,9 +53,9 @@ final class Departures
         {
             early.add(new EarlyGroup(userIds, MessageConverter.destinationOf(target), RefusalCode.TEMPLATE_UNKNOWN));
         }
-        else if (!requests.hasGroup(userIds, isParty))
+        else if (!requests.hasGroup(userIds.get(0)))
         {
-            requests.open(Game.NO_SEAT,
+            requests.open(Game.NO_SEAT, userIds.get(0),
                 instance.host.master().requestGroup(instance.id(), requests.nextId(), userIds, isParty, target));
         }
         else if (!isRefusingEarly)

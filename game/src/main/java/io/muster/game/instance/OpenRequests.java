@@ -1,8 +1,5 @@
 package io.muster.game.instance;
 
-import io.muster.codecs.BooleanType;
-import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.RequestGroupTransferDecoder;
 import io.muster.codecs.StandbyRequestDecoder;
 import io.muster.codecs.StandbyRequestEncoder;
 import io.muster.game.Game;
@@ -13,9 +10,7 @@ import io.muster.game.runner.Editions;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -29,14 +24,17 @@ final class OpenRequests
     /** A game that has ended waits so long for the replies. Then its players lose their seats as at any other end. */
     private static final int END_WAIT_SECONDS_MAX = 30;
     private static final long NOT_ENDED = -1;
-    private static final Request NO_REQUEST = new Request(Game.NO_SEAT, new UnsafeBuffer(new byte[0]));
+    private static final Request NO_REQUEST = new Request(Game.NO_SEAT, 0, new UnsafeBuffer(new byte[0]));
 
     private final Map<Long, Request> byId = new LinkedHashMap<>();
     private long lastId;
     private long endTick = NOT_ENDED;
 
-    /** @param seat of a single player, whose request gets no reply once the seat has ended; NO_SEAT for a group. */
-    private record Request(int seat, DirectBuffer command)
+    /**
+     * @param seat        of a single player, whose request gets no reply once the seat has ended; NO_SEAT for a group.
+     * @param firstUserId of a group; 0 for a single player.
+     */
+    private record Request(int seat, long firstUserId, DirectBuffer command)
     {
     }
 
@@ -46,9 +44,9 @@ final class OpenRequests
     }
 
     /** Opens the request with the last id. */
-    void open(final int seat, final DirectBuffer command)
+    void open(final int seat, final long firstUserId, final DirectBuffer command)
     {
-        byId.put(lastId, new Request(seat, command));
+        byId.put(lastId, new Request(seat, firstUserId, command));
     }
 
     /** Returns the oldest request for a single player, or 0. Its reply has no id, but the replies keep their order. */
@@ -58,19 +56,10 @@ final class OpenRequests
             .findFirst().orElse(0);
     }
 
-    /** True if a request for the same group is open, whatever its target. */
-    boolean hasGroup(final List<Long> userIds, final boolean isParty)
+    /** True if a request for a group with this first member is open, whatever its other members and its target. */
+    boolean hasGroup(final long firstUserId)
     {
-        return byId.values().stream().anyMatch((it) -> it.seat == Game.NO_SEAT && isFor(it, userIds, isParty));
-    }
-
-    private static boolean isFor(final Request request, final List<Long> userIds, final boolean isParty)
-    {
-        final RequestGroupTransferDecoder command =
-            new RequestGroupTransferDecoder().wrapAndApplyHeader(request.command, 0, new MessageHeaderDecoder());
-        final List<Long> named = new ArrayList<>();
-        command.users().forEach((user) -> named.add(user.userId()));
-        return isParty == (command.isParty() == BooleanType.TRUE) && named.equals(userIds);
+        return byId.values().stream().anyMatch((it) -> it.firstUserId == firstUserId);
     }
 
     /** True if a reply has no request, as for a transfer that a player has asked for, or its request is open. */
@@ -126,7 +115,7 @@ final class OpenRequests
     private void write(final long id, final Request request, final StepBuffer out)
     {
         out.commit(new StandbyRequestEncoder().wrapAndApplyHeader(out.buffer(), out.next(), out.header())
-            .requestId(id).endTick(endTick).seat((short)request.seat)
+            .requestId(id).endTick(endTick).seat((short)request.seat).firstUserId(request.firstUserId)
             .putMessage(request.command, 0, request.command.capacity()).limit());
     }
 
@@ -143,7 +132,7 @@ final class OpenRequests
         message.getMessage(command, 0, command.length);
         if (command.length > 0)
         {
-            open(message.seat(), new UnsafeBuffer(command));
+            open(message.seat(), message.firstUserId(), new UnsafeBuffer(command));
         }
     }
 }
