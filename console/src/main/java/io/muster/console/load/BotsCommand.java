@@ -52,12 +52,10 @@ import java.util.stream.Stream;
     footer = {
         "  ./muster bots --players 50 --seconds 20 --json bots.json",
         "  ./muster bots --script my-game/src/test/java/games/mygame/Adventurer.java --seconds 120",
-        "  ./muster bots --games my-game/target/my-game.jar --players 4",
         "  ./muster bots --game arena --rate 20 --profile spike --report report.html",
         "  ./muster bots --profile social --report social.html     guilds, parties, chat and scores",
         "  ./muster bots --from-capture data/session-1,data/session-2 --speed 2",
-        "  ./muster bots --nodes 10.0.0.5:7000,10.0.0.6:7000     session nodes of any cluster",
-        "  ./muster bots --nodes play.example.com:7000 --tls"
+        "  ./muster bots --nodes play.example.com:7000 --tls     session nodes of any cluster"
     })
 public final class BotsCommand implements MusterCommand
 {
@@ -86,7 +84,7 @@ public final class BotsCommand implements MusterCommand
     @Option(
         names = "--script",
         paramLabel = "FILE",
-        description = "the source of a BotScript, which each player follows; see docs/operating/load-tests.md")
+        description = "the Java source of a BotScript, which each player follows")
     private Path script;
 
     @Option(
