@@ -63,7 +63,8 @@ class GroupTravelTest
     {
         start("ada", "bob");
         worker.input("group party");
-        assertEquals(List.of("request 1: 1 2 to cave level3", "request 2: party 1 to forest"), worker.commands());
+        assertEquals(List.of("request 1: 1 2 to cave level3"), worker.commands());
+        assertEquals(List.of("refused 0 REQUEST_PENDING"), game.take());
 
         worker.replyForGroup(1, NONE, 1, 2);
 
