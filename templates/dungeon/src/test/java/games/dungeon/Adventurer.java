@@ -136,6 +136,10 @@ final class Adventurer implements BotScript
     /** Attacks the nearest monster, or walks to the exit of a cleared room. */
     private void act(final BotSeat dungeon, final View view)
     {
+        if (view.phase() == Phase.GATHER)
+        {
+            return;
+        }
         final Fighter self = view.heroes().get(dungeon.number());
         final Point hero = Point.at(self.x(), self.y());
         final TileMap map = TileMap.named(view.room());

@@ -76,15 +76,11 @@ final class BotPlayer implements ProfilePlayer, PlayerListener, BotLink.Observer
             link = step == BotStep.IDLE ? link : new BotLink(run, index, player, this, simulation.timeoutNs());
             isStopping = false;
             startNs = simulation.nowNs();
-            login();
+            link.onLoginStarted();
+            player.account().loginOrCreate(credential, name);
+            timers.onLoginStarted(startNs);
             become(BotStep.LOGGING_IN);
         }
-    }
-
-    private void login()
-    {
-        player.account().loginOrCreate(credential, name);
-        timers.onLoginStarted(simulation.nowNs());
     }
 
     @Override

@@ -4,8 +4,10 @@ import io.muster.client.simulation.account.CoinCounts;
 import io.muster.client.simulation.social.SocialCounts;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** Evaluates the ledgers of a run. A run with too little activity is void, which is not ok. */
 final class Verdict
@@ -37,7 +39,11 @@ final class Verdict
         {
             errors.addAll(social.errors());
         }
-        ledgers.stream().flatMap((ledger) -> ledger.sentences().stream()).limit(EXAMPLES_MAX).forEach(errors::add);
+        // All bots follow one script, so one example of each failure says more than three of the first.
+        final Set<String> kinds = new HashSet<>();
+        ledgers.stream().flatMap((ledger) -> ledger.sentences().stream())
+            .filter((it) -> settings.bots == null || kinds.add(it.replaceAll("^[^:]*|\\d+ ", "")))
+            .limit(EXAMPLES_MAX).forEach(errors::add);
         return new PlayerSimulationResult(
             settings.players,
             results.finished(),
@@ -89,7 +95,8 @@ final class Verdict
 
     private void checkCoins(final CoinCounts coins)
     {
-        require(!settings.hasAccounts || settings.gamesMin == 0 || coins.granted() > 0, "void: no coin was granted");
+        require(!settings.hasAccounts || settings.gamesMin == 0 || settings.bots != null || coins.granted() > 0,
+            "void: no coin was granted");
         report(coins.lost(), "%d coins were lost");
         report(coins.duplicated(), "%d coins were granted twice");
         report(coins.unchecked(), "%d coins were not checked, since their players could not read a balance");

@@ -67,7 +67,7 @@ public interface Bot
 
     /**
      * Waits until the bot has a seat in a game, however the seat comes. The wait of a ticket has no time limit.
-     * A seat that has come and gone since the script has last asked is returned too, closed.
+     * A seat that has come and gone since the last seat that the script has got is returned too, closed.
      *
      * @throws BotRefusal if the bot's ticket has ended without a seat, or the transfer of its group has failed.
      */

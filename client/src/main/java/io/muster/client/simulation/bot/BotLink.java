@@ -61,11 +61,14 @@ public final class BotLink implements PartyListener
     volatile List<Integer> group;
     /** The reason for which an awaited seat will not come, until the script has taken it; or null. */
     volatile BotRefusal seatRefusal;
+    /** True once the profile has let the player log in. */
+    volatile boolean isStarted;
     volatile boolean isStopping;
     /** True from the end of a seat by a transfer until the next seat. */
     volatile boolean isTravelling;
     private CompletableFuture<MirroredSeat> reply;
     private long requestSeq;
+    private long seats;
 
     /** @param timeoutNs the limit of each wait of the script. */
     public BotLink(
@@ -84,6 +87,11 @@ public final class BotLink implements PartyListener
             run.links.add(this);
         }
         run.links.set(index, this);
+    }
+
+    public void onLoginStarted()
+    {
+        isStarted = true;
     }
 
     /** Starts the script at the first login. */
@@ -147,7 +155,7 @@ public final class BotLink implements PartyListener
         final boolean wasFree = seat == null;
         onSeatClosed(0, false);
         ticket.onSeatGranted();
-        final MirroredSeat granted = new MirroredSeat(this);
+        final MirroredSeat granted = new MirroredSeat(this, ++seats);
         unseenSeats.put(granted.game(), granted);
         seat = granted;
         onApplied(seq);

@@ -25,6 +25,8 @@ final class MirroredSeat implements BotSeat
 {
     private static final long ACK_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /** Rises with each seat of the bot. */
+    final long serial;
     private final BotLink link;
     private final ScriptThread thread;
     private final String game;
@@ -38,8 +40,9 @@ final class MirroredSeat implements BotSeat
     private boolean readsChat;
     private long sentNs = System.nanoTime();
 
-    MirroredSeat(final BotLink link)
+    MirroredSeat(final BotLink link, final long serial)
     {
+        this.serial = serial;
         this.link = link;
         thread = link.thread;
         game = link.player.gameType();

@@ -127,7 +127,8 @@ final class ScriptedBot implements Bot
     /** A profile may start the other members much later, or never. */
     private void awaitMates(final String what, final BooleanSupplier condition)
     {
-        thread.await(what, () -> condition.getAsBoolean() || endIf(link.isStopping),
+        final BooleanSupplier isIncomplete = () -> mates().anyMatch((it) -> !it.isStarted || it.hasReturned());
+        thread.await(what, () -> condition.getAsBoolean() || endIf(link.isStopping && isIncomplete.getAsBoolean()),
             () -> mates().anyMatch((it) -> !it.thread.isStarted()));
     }
 
@@ -171,7 +172,7 @@ final class ScriptedBot implements Bot
             player.party().rooms().joinOrCreate(game, options) : player.rooms().joinOrCreate(game, options)));
     }
 
-    private BotSeat request(final String action, final LongSupplier sender)
+    private MirroredSeat request(final String action, final LongSupplier sender)
     {
         return patiently(() -> link.request(action, sender));
     }
@@ -248,9 +249,10 @@ final class ScriptedBot implements Bot
         return seen(found[0]);
     }
 
-    private BotSeat seen(final BotSeat seat)
+    /** The script has passed all earlier seats too, such as the seat to which a failed transfer has returned it. */
+    private BotSeat seen(final MirroredSeat seat)
     {
-        link.unseenSeats.remove(seat.game(), seat);
+        link.unseenSeats.values().removeIf((it) -> it.serial <= seat.serial);
         link.seatRefusal = null;
         return seat;
     }

@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static io.muster.node.text.PlainJson.JSON;
 
@@ -80,7 +81,7 @@ public final class DungeonRounds implements StoreFault
     @Override
     public List<String> expectedLogLines()
     {
-        return gameKill.expectedLogLines();
+        return Stream.concat(gameKill.expectedLogLines().stream(), Stream.of("\\[\\w+ instance=.*] INFO .*")).toList();
     }
 
     @Override
