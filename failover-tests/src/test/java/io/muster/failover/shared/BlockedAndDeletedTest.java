@@ -60,7 +60,7 @@ class BlockedAndDeletedTest
         }
         finally
         {
-            operator.run("rollback");
+            operator.run(SharedCluster.BACK_TO_JARS);
             players.await(() -> !operator.run("services").contains("booth.give"));
         }
     }

@@ -74,7 +74,7 @@ class LargeAccountTest
         }
         finally
         {
-            operator.run("rollback");
+            operator.run(SharedCluster.BACK_TO_JARS);
             players.await(() -> !operator.run("services").contains("album.collect"));
         }
     }

@@ -46,18 +46,18 @@ class RenamesTest
         final StudioProject project = new StudioProject(operator.folder().resolve("well"))
             .write("pom.xml", "<project/>").withSource("", "").write("config/steps.json", "{\"size\": 1}")
             .write(FILE, SOURCE);
-        whileDeployed("well.draw", () ->
+        whileDeployed("well.draw", SharedCluster.BACK_TO_JARS, () ->
         {
             assertEquals("2", operator.run(DRAW).strip());
             project.write(FILE, SOURCE.replace("int taken", "@Formerly(\"taken\") int drawn")
                 .replace("taken()", "drawn()").replace("int draw(", "@Formerly(\"draw\") int pump("));
-            whileDeployed("well.pump", () -> assertEquals("4", operator.run(DRAW).strip()));
+            whileDeployed("well.pump", "rollback", () -> assertEquals("4", operator.run(DRAW).strip()));
             assertTrue(operator.execute(DRAW.replace("2", "10")).out().contains("ARGUMENTS_INVALID"));
             assertEquals("6", operator.run(DRAW).strip());
         });
     }
 
-    private void whileDeployed(final String method, final Executable steps)
+    private void whileDeployed(final String method, final String rollback, final Executable steps)
     {
         operator.run("deploy well");
         try
@@ -67,7 +67,7 @@ class RenamesTest
         }
         finally
         {
-            operator.run("rollback");
+            operator.run(rollback);
             players.await(() -> !operator.run("services").contains(method));
         }
     }

@@ -163,7 +163,7 @@ class ServicesTest
         }
         finally
         {
-            operator.run("rollback");
+            operator.run(SharedCluster.BACK_TO_JARS);
             players.await(() -> !operator.run("services").contains("club.entered"));
         }
     }

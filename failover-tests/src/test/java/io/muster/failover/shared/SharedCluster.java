@@ -20,6 +20,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  */
 final class SharedCluster implements AutoCloseable
 {
+    /** One of the cluster's jars has the edition, so a rollback that abandons a test's documents needs force. */
+    static final String BACK_TO_JARS = "rollback --force";
+
     private static final List<String> SETTINGS = List.of(
         "master.leaderTimeout=5s", "master.canvassTimeout=10s", "master.diskStall=60s", "master.lease=600s",
         "master.grace=600s", "master.sessionTimeout=600s", "master.startTimeout=600s", "master.usersMax=10000",

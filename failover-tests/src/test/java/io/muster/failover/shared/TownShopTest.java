@@ -92,7 +92,7 @@ class TownShopTest
         }
         finally
         {
-            operator.run("rollback");
+            operator.run(SharedCluster.BACK_TO_JARS);
             players.await(() -> !operator.run("services").contains("forge.buy"));
         }
     }
