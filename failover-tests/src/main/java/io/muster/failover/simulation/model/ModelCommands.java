@@ -182,7 +182,7 @@ final class ModelCommands
         command.wrapMessage(message);
         header.wrap(message, 0);
         final int template = header.templateId();
-        final ModelUser user = requests.begin(from, command, header.version());
+        final ModelUser user = requests.begin(from, command, template, header.version());
         if (user == null)
         {
             return;

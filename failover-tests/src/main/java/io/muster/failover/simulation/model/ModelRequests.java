@@ -21,6 +21,8 @@ import io.muster.master.engine.settings.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
 /** Applies the requests of players, and the replies of games, to the model. */
 final class ModelRequests
 {
@@ -41,7 +43,7 @@ final class ModelRequests
     }
 
     /** Returns the user if its UserRequest is new, or null. */
-    ModelUser begin(final ModelNode from, final UserRequestDecoder request, final int playerVersion)
+    ModelUser begin(final ModelNode from, final UserRequestDecoder request, final int template, final int playerVersion)
     {
         final long requestSeq = request.requestSeq();
         final ModelUser user = model.users.get(request.userId());
@@ -61,7 +63,11 @@ final class ModelRequests
             }
             return null;
         }
-        user.mailbox.acknowledgeByRequest(playerVersion < 2 ? 1 : UNANSWERED_MAX);
+        // The master cannot read a request that its level lacks, so that request acknowledges nothing.
+        if (FRAMES.sinceVersion(template) <= model.featureLevel)
+        {
+            user.mailbox.acknowledgeByRequest(playerVersion < 2 ? 1 : UNANSWERED_MAX);
+        }
         user.requestSeq = requestSeq;
         model.touched.add(user);
         return user;
