@@ -4,6 +4,7 @@ import io.muster.failover.simulation.game.GameAction;
 import io.muster.failover.simulation.game.SentBeforeClosedArrives;
 import io.muster.failover.simulation.log.SimulatedMember;
 import io.muster.failover.simulation.node.SimulatedGames;
+import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,6 +67,20 @@ class SeatScenarioTest
         world.run(2 * SentBeforeClosedArrives.OUTPUTS_WAIT_MS);
 
         world.cluster().members().forEach(world.cluster()::restart);
+        await(player::isFree);
+
+        assertEquals(2, player.answeredInputs());
+    }
+
+    @Test
+    void shouldKeepTheLastOutputWhileTheGameNodeStops()
+    {
+        final int gameNodeId = world.checker().model().instance(player.instanceId()).nodeId();
+        world.gameTypes().get(0).resumeFaults();
+        player.play(GameAction.END);
+        world.run(4);
+        player.disconnect();
+        world.nodes().stream().filter((node) -> node.nodeId() == gameNodeId).forEach(SimulatedNode::stop);
         await(player::isFree);
 
         assertEquals(2, player.answeredInputs());

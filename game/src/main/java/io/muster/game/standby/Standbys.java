@@ -275,6 +275,12 @@ public final class Standbys
         return stopping != null && stopping.isAwaitingOutcomes();
     }
 
+    /** True while a stop waits for the players of games that are over. The worker has no other instances then. */
+    public boolean isLingering()
+    {
+        return stopping != null && stopping.isLingering();
+    }
+
     /** True if each instance is saved or has ended. */
     public boolean isStopped()
     {

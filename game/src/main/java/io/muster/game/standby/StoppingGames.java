@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 
 /**
  * Saves the instances of one worker at a planned stop. The worker reads no event and no packet any more, so nothing
- * happens to a game that its saved state lacks.
+ * happens to a game that its saved state lacks. When only games that are over remain, the worker reads packets again,
+ * so that their players get the last outputs.
  */
 final class StoppingGames
 {
@@ -27,15 +28,18 @@ final class StoppingGames
     /** The players get the results of their last writes before the stop, unless the store is slow. */
     private static final long OUTCOMES_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long DISK_WAIT_NS = TimeUnit.SECONDS.toNanos(12);
+    /** Enough for a player to reconnect. A longer wait would delay the return of the saved games. */
+    private static final long LINGER_WAIT_NS = TimeUnit.SECONDS.toNanos(3);
     private static final int NAMED_MAX = 100;
 
     private enum StopPhase
     {
-        TICKING, AWAITING_OUTCOMES, SAVING, AWAITING_DISK, STOPPED
+        TICKING, AWAITING_OUTCOMES, SAVING, AWAITING_DISK, LINGERING, STOPPED
     }
 
     private final Queue<Instance> remaining = new ArrayDeque<>();
     private final Set<Instance> unsynced = new HashSet<>();
+    private final Set<Instance> lingering = new HashSet<>();
     /** The instances that end, by the rest of the sentence that names them. */
     private final Map<String, List<Long>> ended = new TreeMap<>();
     private final StandbyContext context;
@@ -67,6 +71,21 @@ final class StoppingGames
             (isLate || unsynced.isEmpty() && context.disks.all().stream().allMatch(DiskStandby::isSynced)))
         {
             finish(nowNs);
+            become(StopPhase.LINGERING, nowNs + Math.min(LINGER_WAIT_NS, deadlineNs - nowNs));
+            return 1 + pollLingering(nowNs);
+        }
+        return isLingering() ? pollLingering(nowNs) : 0;
+    }
+
+    private int pollLingering(final long nowNs)
+    {
+        if (context.instances.isEmpty() || nowNs - deadlineNs >= 0)
+        {
+            for (final Instance instance : context.instances.all())
+            {
+                context.instances.startCall(instance.id());
+                end(new Replica(instance, context.scratch), SeedObstacle.DISK, nowNs);
+            }
             return become(StopPhase.STOPPED, nowNs);
         }
         return 0;
@@ -129,6 +148,11 @@ final class StoppingGames
             disk.end();
         }
         keepOutcomes(replica);
+        if (!instance.isRunning() && !instance.isGone() && !context.primaries.containsKey(instance.id()))
+        {
+            lingering.add(instance);
+            return;
+        }
         final StepWriter writer = new StepWriter(new StepBuffer());
         final SeedObstacle obstacle = isLate || !instance.isRunning() ?
             SeedObstacle.DISK : context.disks.seed(replica, writer, 0, List.of());
@@ -172,7 +196,7 @@ final class StoppingGames
                 context.disks.remove(instance.id());
                 end(new Replica(instance, context.scratch), SeedObstacle.DISK, nowNs);
             }
-            else
+            else if (!lingering.contains(instance))
             {
                 context.leave(instance, nowNs);
             }
@@ -186,6 +210,11 @@ final class StoppingGames
     boolean isAwaitingOutcomes()
     {
         return phase == StopPhase.AWAITING_OUTCOMES;
+    }
+
+    boolean isLingering()
+    {
+        return phase == StopPhase.LINGERING;
     }
 
     boolean isStopped()

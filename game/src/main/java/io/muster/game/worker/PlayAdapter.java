@@ -72,13 +72,16 @@ final class PlayAdapter implements MessageHandler
                 instances.remove(instance);
             }
         }
-        else if (!standbys.keepForTakeover(instanceId, buffer, index, length))
+        else if (!standbys.isStopping() && !standbys.keepForTakeover(instanceId, buffer, index, length))
         {
             reject(typeId - 1, instanceId, buffer, index);
         }
     }
 
-    /** An instance that has moved away gives no reply. The session node soon sends the packet to its new node. */
+    /**
+     * An instance that has moved away gives no reply. The session node soon sends the packet to its new node. A worker
+     * that stops rejects nothing, since another worker may have saved the instance.
+     */
     private void reject(final int nodeId, final long instanceId, final DirectBuffer buffer, final int index)
     {
         final RefusalCode code = instances.refusalFor(instanceId);

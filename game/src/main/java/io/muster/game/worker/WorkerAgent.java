@@ -169,7 +169,8 @@ public final class WorkerAgent implements Agent
 
     private int stop(final long nowNs)
     {
-        final int work = fromMaster.pollOutcomes(nowNs) + standbys.pollStop(nowNs);
+        final int work = fromMaster.pollOutcomes(nowNs) + (standbys.isLingering() ? play(nowNs) : 0) +
+            standbys.pollStop(nowNs);
         channel.saves().isStopped = standbys.isStopped() && !toMaster.isWaiting();
         return work;
     }
