@@ -83,6 +83,7 @@ public interface GameType
     /**
      * Returns the time for which a disconnected player keeps its seat, up to {@link #GRACE_SECONDS_MAX}; or 0 for the
      * setting {@code master.grace}. That setting still holds for spectators, parties and presence.
+     * With a time of its own, a game's disconnected player misses events when too many wait, and keeps its seat.
      */
     default int graceSeconds()
     {

@@ -179,7 +179,8 @@ public interface Stage extends LegacyStage
 
     /**
      * Sends an event to one player; does nothing when the seat is free. The bytes are copied. A player that does not
-     * acknowledge events loses its seat when too many bytes are buffered for it.
+     * acknowledge events loses its seat when too many bytes are buffered for it. During the game's own
+     * {@link GameType#graceSeconds grace time} it misses events instead.
      *
      * @throws IllegalArgumentException  when there is no such seat, or the payload is longer than {@link
      *                                   #OUTPUT_BYTES_MAX}.

@@ -145,7 +145,7 @@ final class GameActions implements GameListener
         {
             if (runner.canReceive(i))
             {
-                seats.bufferOutput(seats.at(i), runner.stage().tick(), payload, offset, length, kept);
+                seats.bufferOutput(seats.at(i), runner.stage(), payload, offset, length, kept);
                 evictIfOverrun(seats.at(i));
             }
         }

@@ -37,6 +37,7 @@ public final class InstanceCounters
     public final AtomicCounter acksMalformed;
     public final AtomicCounter outputsSent;
     public final AtomicCounter outputResends;
+    public final AtomicCounter outputsDiscarded;
     public final AtomicCounter statesSent;
     public final AtomicCounter stateResends;
     public final AtomicCounter outputsBackPressured;
@@ -77,6 +78,7 @@ public final class InstanceCounters
         inputsOutOfOrder = counters.counter("inputs_out_of_order_total", "inputs dropped, an earlier one is missing");
         acksMalformed = counters.counter("acks_malformed_total", "acknowledgements of outputs that were never sent");
         outputsSent = counters.counter("outputs_sent_total", "outputs sent, retransmissions included");
+        outputsDiscarded = counters.counter("outputs_discarded_total", "outputs that had no room in a grace time");
         outputResends = counters.counter("output_resends_total", "retransmissions of unacknowledged outputs");
         statesSent = counters.counter("states_sent_total", "states sent, retransmissions included");
         stateResends = counters.counter("state_resends_total", "retransmissions of unacknowledged states");

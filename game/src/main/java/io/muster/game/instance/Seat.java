@@ -142,6 +142,7 @@ final class Seat
         {
             currentStates.copyTo(states, isSpectator);
         }
+        outputs.stopWithholding();
         nodeId = packet.nodeId();
         attachment = packet.attachment();
         attachedEventSeq = Math.max(attachedEventSeq, packet.eventSeq());
@@ -187,13 +188,38 @@ final class Seat
     }
 
     /**
+     * Buffers an output for a disconnected player that keeps its seat at the limit. The oldest outputs of its absence
+     * make room. Outputs that may have been sent stay, so the new output is discarded if they take all the room.
+     *
+     * @return the number of outputs that were discarded.
+     */
+    long bufferOrDiscard(
+        final long tick, final DirectBuffer payload, final int offset, final int length, final int kept)
+    {
+        final long seq = outputs.lastSeq() + 1;
+        outputs.limit(limits.bytesMax(false, memory.isShort()));
+        if (!isAttached())
+        {
+            outputs.withhold();
+        }
+        if (!outputs.append(tick, payload, offset, length, kept))
+        {
+            outputs.discardWithheld();
+            outputs.append(tick, payload, offset, length, kept);
+        }
+        return seq - outputs.lastSeq();
+    }
+
+    /**
      * Buffers the newest state under a key. States are limited by their number of keys, so only a disconnected player
      * loses its seat because of them, and only while memory is short.
+     *
+     * @param keepsSeat true if the player has the game's own grace time, which holds even then.
      */
-    void bufferState(final long tick, final int key, final DirectBuffer state)
+    void bufferState(final long tick, final int key, final DirectBuffer state, final boolean keepsSeat)
     {
         states.set(key, tick, state, 0, state.capacity());
-        isOverrun = !isAttached() && memory.isShort() && states.bytes() > limits.bytesMax(false, true);
+        isOverrun = !keepsSeat && !isAttached() && memory.isShort() && states.bytes() > limits.bytesMax(false, true);
     }
 
     /** Handles an acknowledgement of outputs up to a number. */

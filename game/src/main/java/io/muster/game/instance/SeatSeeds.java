@@ -10,6 +10,7 @@ import io.muster.codecs.StandbySeatDecoder;
 import io.muster.codecs.StandbySeatEncoder;
 import io.muster.game.output.PayloadVisitor;
 import io.muster.game.output.StepBuffer;
+import io.muster.game.output.UnackedOutputs;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Copies the seats of an instance, with their unacknowledged outputs, into a seed and out of it. */
@@ -123,6 +124,10 @@ public final class SeatSeeds
             case BROADCAST -> instance.seats.storeBroadcast(message.tick(), message.key(), payload);
             default ->
             {
+                if (message.key() == UnackedOutputs.WITHHELD_KEY)
+                {
+                    seat.outputs.withhold();
+                }
                 seat.outputs.limit(Integer.MAX_VALUE);
                 return seat.outputs.append(message.tick(), payload, 0, payload.capacity());
             }

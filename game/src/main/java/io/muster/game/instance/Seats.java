@@ -2,6 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.codecs.AttachSeatDecoder;
 import io.muster.codecs.Keyword;
+import io.muster.game.Stage;
 import io.muster.game.output.KeptBroadcasts;
 import io.muster.game.output.OutputLimits;
 import io.muster.game.output.UnackedStates;
@@ -34,6 +35,7 @@ final class Seats
     final KeptBroadcasts kept;
     private final InstanceHost host;
     private final OutputLimits limits;
+    private final boolean hasOwnGrace;
     private int places;
     private boolean mayHaveUnacked;
 
@@ -42,6 +44,7 @@ final class Seats
         this.host = host;
         seatsMax = setup.seatsMax();
         limits = host.limits().outputs().forGrace(setup.type().graceSeconds());
+        hasOwnGrace = setup.type().graceSeconds() > 0;
         roomCode = setup.origin().code().isEmpty() ? Keyword.NONE : Keyword.of(setup.origin().code());
         broadcasts = new UnackedStates(host.pool());
         kept = new KeptBroadcasts(host.pool(), limits.bytesMax());
@@ -200,14 +203,31 @@ final class Seats
      */
     void bufferOutput(
         final Seat seat,
-        final long tick,
+        final Stage stage,
         final DirectBuffer payload,
         final int offset,
         final int length,
         final int position)
     {
-        seat.bufferOutput(tick, payload, offset, length, position);
+        // The player of a lost session node stays attached, and only the game knows it as disconnected.
+        if (hasOwnGrace(seat) && (!seat.isAttached() || stage.isDisconnected(seat.number)))
+        {
+            final long discarded = seat.bufferOrDiscard(stage.tick(), payload, offset, length, position);
+            if (discarded > 0)
+            {
+                host.counters().outputsDiscarded.getAndAdd(discarded);
+            }
+        }
+        else
+        {
+            seat.bufferOutput(stage.tick(), payload, offset, length, position);
+        }
         mayHaveUnacked = true;
+    }
+
+    private boolean hasOwnGrace(final Seat seat)
+    {
+        return hasOwnGrace && !seat.isSpectator;
     }
 
     /** Buffers the newest state under a key for a player. Sets {@link Seat#isOverrun} as for an output. */
@@ -221,7 +241,7 @@ final class Seats
         {
             seat.currentStates.set(key, tick, state);
         }
-        seat.bufferState(tick, key, state);
+        seat.bufferState(tick, key, state, hasOwnGrace(seat));
         mayHaveUnacked = true;
     }
 

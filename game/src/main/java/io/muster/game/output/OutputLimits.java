@@ -1,7 +1,8 @@
 package io.muster.game.output;
 
 /**
- * The limits of unacknowledged outputs. A player with more loses its seat with OUTPUTS_OVERRUN.
+ * The limits of unacknowledged outputs. A player with more loses its seat with OUTPUTS_OVERRUN. In a game with its own
+ * grace time, a disconnected player misses outputs instead.
  *
  * @param bytesMax         of a player, 16 bytes per output included.
  * @param detachedBytesMax of a player that is disconnected.
@@ -23,8 +24,9 @@ public record OutputLimits(int bytesMax, int detachedBytesMax, long nodeBytesMax
     public OutputLimits forGrace(final int graceSeconds)
     {
         final int grown = (int)Math.min(GROWN_BYTES_MAX, (long)detachedBytesMax * graceSeconds / USUAL_GRACE_SECONDS);
-        return grown <= detachedBytesMax ? this :
-            new OutputLimits(grown + bytesMax - detachedBytesMax, grown, nodeBytesMax);
+        final int detached = Math.max(grown, detachedBytesMax);
+        return graceSeconds == 0 ? this :
+            new OutputLimits(detached + Math.max(bytesMax - detachedBytesMax, bytesMax / 2), detached, nodeBytesMax);
     }
 
     /** Returns the present limit of a player. */

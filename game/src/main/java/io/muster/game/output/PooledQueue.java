@@ -54,6 +54,18 @@ final class PooledQueue
         }
     }
 
+    /** Removes bytes at a position. Later bytes move there. A mostly empty buffer is replaced by a smaller one. */
+    void cut(final int position, final int length)
+    {
+        buffer.putBytes(indexOf(position), buffer, indexOf(position + length), tail - position - length);
+        tail -= length;
+        remove(0);
+        if (buffer != null && buffer.capacity() > BufferPool.SMALLEST && bytes() < buffer.capacity() / 4)
+        {
+            moveTo(pool.acquire(bytes()));
+        }
+    }
+
     int head()
     {
         return head;

@@ -13,9 +13,16 @@ import static io.muster.game.output.KeptBroadcasts.NONE;
  *    │ sent, not acked   │ not sent, or to be sent again
  * </pre>
  * A record has its payload, or the position of that among the {@link KeptBroadcasts}. Either counts towards the limit.
+ * <p>
+ * The outputs at the tail may be <i>withheld</i>: the player was away, so no client has seen their numbers. When some
+ * of them are discarded, the later outputs take their numbers, and a client finds no gap.
  */
 public final class UnackedOutputs
 {
+    /** The key with which a visitor gets a withheld output. */
+    public static final int WITHHELD_KEY = 1;
+
+    private static final long NONE_WITHHELD = Long.MAX_VALUE;
     private static final int KEPT_OFFSET = 4;
     private static final int TICK_OFFSET = 8;
     private static final int HEADER_BYTES = 16;
@@ -28,6 +35,9 @@ public final class UnackedOutputs
     private long headSeq = 1;
     private long unsentSeq = 1;
     private long nextSeq = 1;
+    /** The position and the number of the first withheld output. */
+    private int withheld;
+    private long withheldSeq = NONE_WITHHELD;
 
     /** @param bytesMax limit of the total size, 16 bytes per output included. */
     public UnackedOutputs(final BufferPool pool, final KeptBroadcasts broadcasts, final int bytesMax)
@@ -77,6 +87,40 @@ public final class UnackedOutputs
         return true;
     }
 
+    /** Withholds the outputs that follow. The caller sends none of them before {@link #stopWithholding}. */
+    public void withhold()
+    {
+        if (withheldSeq == NONE_WITHHELD)
+        {
+            withheld = records.tail();
+            withheldSeq = nextSeq;
+        }
+    }
+
+    /** Makes the numbers of all outputs final. */
+    public void stopWithholding()
+    {
+        withheldSeq = NONE_WITHHELD;
+    }
+
+    /** Discards the oldest withheld outputs. It frees a quarter of the room, so that the others are rarely moved. */
+    public void discardWithheld()
+    {
+        final int bytesKept = Math.min(bytes, bytesMax) / 4 * 3;
+        int length = 0;
+        for (; withheldSeq < nextSeq && bytes > bytesKept; nextSeq--)
+        {
+            final int record = withheld + length;
+            bytes -= sizeOf(records.intAt(record));
+            broadcasts.release(keptOf(record));
+            length += recordBytes(record);
+        }
+        if (length > 0)
+        {
+            records.cut(withheld, length);
+        }
+    }
+
     /** Removes outputs up to this number. Returns false for a number that is already acknowledged or was never sent. */
     public boolean ack(final long seq)
     {
@@ -92,6 +136,11 @@ public final class UnackedOutputs
             broadcasts.release(keptOf(record));
             records.remove(recordBytes(record));
         }
+        if (withheldSeq < headSeq)
+        {
+            withheld = records.head();
+            withheldSeq = headSeq;
+        }
         if (unsentSeq < headSeq)
         {
             rewind();
@@ -105,8 +154,8 @@ public final class UnackedOutputs
         int record = records.head();
         for (long seq = headSeq; seq < nextSeq; seq++, record += recordBytes(record))
         {
-            visitor.onPayload(
-                seq, 0, tickOf(record), new UnsafeBuffer(bufferOf(record), offsetOf(record), records.intAt(record)));
+            visitor.onPayload(seq, seq < withheldSeq ? 0 : WITHHELD_KEY, tickOf(record),
+                new UnsafeBuffer(bufferOf(record), offsetOf(record), records.intAt(record)));
         }
     }
 
@@ -116,6 +165,7 @@ public final class UnackedOutputs
         ack(lastSeq());
         headSeq = ackedSeq + 1;
         nextSeq = headSeq;
+        stopWithholding();
         rewind();
     }
 

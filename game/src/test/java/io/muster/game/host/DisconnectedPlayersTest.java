@@ -40,10 +40,11 @@ class DisconnectedPlayersTest
         disconnect(7, 1);
         causeOutputs(7, 1, 11, 10);
         causeOutputs(7, 1, 21, 11);
-        assertEquals(1, fixture.counted.seatsTaken.get());
+        assertEquals(0, fixture.counted.outputsDiscarded.get());
 
         causeOutputs(7, 1, 32, 1);
-        assertEquals(0, fixture.counted.seatsTaken.get());
+        assertEquals(8, fixture.counted.outputsDiscarded.get());
+        assertEquals(1, fixture.counted.seatsTaken.get());
     }
 
     @Test

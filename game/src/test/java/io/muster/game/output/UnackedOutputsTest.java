@@ -4,8 +4,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.Random;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -91,6 +93,49 @@ class UnackedOutputsTest
         assertEquals(0, pool.acquiredCount());
         assertEquals(0, outputs.lastSeq());
         assertFalse(outputs.hasUnsent());
+    }
+
+    @Test
+    void shouldDiscardTheOldestWithheldOutputsAndKeepTheNumbersWithoutAGap()
+    {
+        final KeptBroadcasts kept = new KeptBroadcasts(pool, BYTES_MAX);
+        final UnackedOutputs limited = new UnackedOutputs(pool, kept, 8 * 24);
+        for (int tick = 1; tick <= 8; tick++)
+        {
+            if (tick == 3)
+            {
+                limited.withhold();
+            }
+            final UnsafeBuffer payload = new UnsafeBuffer(new byte[]{ (byte)tick });
+            final int position = tick % 2 == 0 ? kept.add(payload, 0, 1) : KeptBroadcasts.NONE;
+            limited.append(tick, payload, 0, 1, position);
+            kept.release(position);
+        }
+
+        limited.discardWithheld();
+
+        final List<String> left = new ArrayList<>();
+        limited.visit((seq, key, tick, payload) ->
+            left.add(seq + (key == 0 ? " " : " withheld ") + payload.getByte(0)));
+        assertEquals(List.of("1 1", "2 2", "3 withheld 5", "4 withheld 6", "5 withheld 7", "6 withheld 8"), left);
+        limited.reset();
+        assertEquals(0, pool.acquiredCount());
+    }
+
+    @Test
+    void shouldFreeMemoryWhenALowerLimitDiscardsOutputs()
+    {
+        outputs.withhold();
+        while (outputs.append(1, new UnsafeBuffer(new byte[1008]), 0, 1008))
+        {
+            assertTrue(outputs.hasUnsent());
+        }
+
+        outputs.limit(BYTES_MAX / 8);
+        outputs.discardWithheld();
+
+        assertEquals(6, outputs.lastSeq());
+        assertEquals(BYTES_MAX / 8, outputs.unsentBuffer().capacity());
     }
 
     /** Expects all outputs to be sent again, from the first on. */
