@@ -1,6 +1,7 @@
 package io.muster.game.typed;
 
 import org.agrona.UnsafeApi;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -68,6 +69,7 @@ record JdkForm(int number, boolean isValue, Function<Object, Object[]> parts, Fu
         addViews();
         addHolders();
         addValues();
+        add(UnsafeBuffer.class, false, Buffers::partsOf, Buffers::of);
     }
 
     /** Returns null for a class without a form. */

@@ -145,7 +145,8 @@ final class ObjectWriter
 
     private ObjectKind kindOf(final Object value, final Field field)
     {
-        final ObjectKind kind = ObjectKind.of(value, isLevel7());
+        final ObjectKind kind =
+            game.isLevel7 && Buffers.hasNativeAddress(value) ? null : ObjectKind.of(value, isLevel7());
         if (kind != ObjectKind.JDK_OBJECT && kind != ObjectKind.JDK_VALUE)
         {
             return kind;
@@ -229,6 +230,12 @@ final class ObjectWriter
 
     private void putParts(final JdkForm form, final Object value, final Field field)
     {
+        if (Buffers.losesItsMemory(value))
+        {
+            Warnings.add(ObjectFields.nameOf(field), "has a buffer on a ByteBuffer or on native memory, which is a" +
+                " buffer on an array after a move or a takeover; wrap a byte[]");
+        }
+
         final Object[] parts = form.parts().apply(value);
         out.putVarint(form.number()).putVarint(parts.length);
         for (int i = 0; i < parts.length && out.end() <= endMax; i++)

@@ -1,8 +1,10 @@
 package io.muster.game.typed;
 
 import io.muster.game.typed.Attic.Cell;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -10,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -105,6 +108,37 @@ class MovedJavaTest
         final SortedSet<Integer> range = new TreeSet<>(numbers()).headSet(3);
         final SortedMap<Integer, Integer> head = new TreeMap<>(Map.of(1, 2)).headMap(3);
         final Set<Cell> crowded = new HashSet<>();
+    }
+
+    static final class Memory
+    {
+        final UnsafeBuffer direct = new UnsafeBuffer(ByteBuffer.allocateDirect(1024));
+        final AtomicCounter counter = new AtomicCounter(direct, 1);
+        final ExpandableArrayBuffer growing = new ExpandableArrayBuffer();
+    }
+
+    @Test
+    void shouldKeepBuffersAsViewsOfTheirArray()
+    {
+        final byte[] bytes = { 1, 2, 3, 4 };
+        final UnsafeBuffer tail = new UnsafeBuffer(bytes, 1, 3);
+
+        assertBehavesAlike(new Object[]{ tail, bytes, new UnsafeBuffer(tail, 1, 1) }, (it) ->
+        {
+            ((UnsafeBuffer)it[0]).putByte(1, (byte)9);
+            return Arrays.toString((byte[])it[1]) + ((UnsafeBuffer)it[2]).getByte(0) + ((UnsafeBuffer)it[2]).capacity();
+        });
+    }
+
+    @Test
+    void shouldNameTheFieldOfMemoryThatItCannotKeep()
+    {
+        final Memory memory = new Memory();
+        memory.direct.putInt(4, 7);
+
+        assertBehavesAlike(memory, (it) -> it.direct.getInt(4));
+        Stream.of("direct", "counter", "growing")
+            .forEach((it) -> assertTrue(Warnings.has("MovedJavaTest.Memory." + it), it));
     }
 
     @Test
