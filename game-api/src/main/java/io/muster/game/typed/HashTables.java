@@ -87,6 +87,11 @@ final class HashTables
         return buckets != null && Stream.of(buckets).anyMatch((it) -> it != null && JdkFields.has(it, "red"));
     }
 
+    static boolean hasOwnHash(final Object key)
+    {
+        return HAS_OWN_HASH.get(key.getClass());
+    }
+
     private static Stream<?> keysOf(final Object table)
     {
         return (table instanceof Map<?, ?> map ? map.keySet() : (Collection<?>)table).stream();
@@ -98,7 +103,7 @@ final class HashTables
         {
             return !(key instanceof Enum<?>);
         }
-        if (depth == 0 || !HAS_OWN_HASH.get(key.getClass()))
+        if (depth == 0 || !hasOwnHash(key))
         {
             return false;
         }

@@ -277,6 +277,11 @@ final class ObjectWriter
 
         if (kind == ObjectKind.RECORD || kind == ObjectKind.OBJECT)
         {
+            if (game.isLevel7 && LibraryTables.losesKeys(value))
+            {
+                Warnings.add(ObjectFields.nameOf(field), "has a " + value.getClass().getName() + ". " +
+                    LibraryTables.ADVICE);
+            }
             putFields(value, field);
         }
         else if (kind == ObjectKind.ARRAY)

@@ -122,6 +122,11 @@ final class StateComparison
             return pair.differs(textOf(pair.one), textOf(pair.other));
         }
 
+        if (LibraryTables.losesKeys(pair.one))
+        {
+            return new Difference(pair.path(), textOf(pair.one), "a table that loses its keys", LibraryTables.ADVICE);
+        }
+
         final boolean hasForm = JdkForm.of(pair.one) != null && JdkForm.of(pair.one) == JdkForm.of(pair.other);
         final Map<Object, Object> ours = partsOf(pair.one, hasForm);
         final Map<Object, Object> theirs = partsOf(pair.other, hasForm);

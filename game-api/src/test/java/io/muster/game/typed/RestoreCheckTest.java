@@ -1,12 +1,19 @@
 package io.muster.game.typed;
 
 import io.muster.game.Rehearsal;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Object2IntHashMap;
+import org.agrona.collections.Object2ObjectHashMap;
+import org.agrona.collections.ObjectHashSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -64,6 +71,58 @@ class RestoreCheckTest
 
         assertTrue(text.contains("At tick " + (effect == 4 ? 1 : 2) + ", with a copy that was restored at tick 1, " +
             sentence), text);
+    }
+
+    record Slot(TimeUnit unit, int number)
+    {
+    }
+
+    static final class Index
+    {
+        Object table;
+    }
+
+    static Stream<Object> tablesOfAddresses()
+    {
+        final Map<Object, Object> byConstant = new Object2ObjectHashMap<>();
+        byConstant.put(TimeUnit.DAYS, "long");
+        final Map<Object, Integer> byRecord = new Object2IntHashMap<>(-1);
+        byRecord.put(new Slot(TimeUnit.DAYS, 1), 2);
+        final ObjectHashSet<Object> objects = new ObjectHashSet<>();
+        objects.add(new Cellar.Rat());
+        return Stream.of(byConstant, byRecord, objects);
+    }
+
+    @ParameterizedTest
+    @MethodSource("tablesOfAddresses")
+    void shouldNameALibrarysTableWhoseKeysHashTheirAddressesBeforeALookupFails(final Object table)
+    {
+        final Index index = new Index();
+        index.table = table;
+        test.rehearsal().join(0, "ann");
+        test.state().rats.get(0).memory.add(index);
+        test.rehearsal().checkRestores();
+
+        final String text = assertThrows(AssertionError.class, test::tick).getMessage();
+
+        assertTrue(text.contains("state.rats.0.memory.0.table is a org.agrona") && text.contains("addresses"), text);
+        assertTrue(Warnings.has("RestoreCheckTest.Index.table"));
+    }
+
+    @Test
+    void shouldAcceptALibrarysTablesWhoseKeysHashTheirValues()
+    {
+        final Map<Object, Object> byText = new Object2ObjectHashMap<>();
+        byText.put("ann", new Cellar.Rat());
+        final Map<Integer, Object> byId = new Int2ObjectHashMap<>();
+        byId.put(1, TimeUnit.DAYS);
+        test.rehearsal().join(0, "ann");
+        test.state().rats.get(0).memory.addAll(List.of(byText, byId));
+        test.rehearsal().checkRestores();
+
+        test.tick();
+
+        assertEquals(1, test.rehearsal().currentTick());
     }
 
     @Test
