@@ -1,6 +1,7 @@
 package io.muster.game.guard;
 
 import io.muster.game.log.GameLogger;
+import io.muster.game.log.JulLogger;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
@@ -12,12 +13,14 @@ import java.util.stream.Stream;
 
 /**
  * Redirects calls and method references in a class of a jar with the edition: those of {@link Math} to
- * {@link StrictMath}, and those that create a logger to {@link GameLogger}.
+ * {@link StrictMath}, and those that create a logger to {@link GameLogger} and {@link JulLogger}.
  */
 final class EditionCalls extends ClassVisitor
 {
     private static final String LOGGER = Type.getInternalName(GameLogger.class);
     private static final String SLF4J_LOGGER = "org/slf4j/Logger";
+    private static final String JUL_LOGGER = "java/util/logging/Logger";
+    private static final Set<String> JUL_FACTORIES = Set.of("getLogger", "getAnonymousLogger", "getGlobal");
 
     /** The methods whose last bit may depend on the processor. All other methods of Math have exact results. */
     private static final Set<String> INEXACT = Set.of("sin", "cos", "tan", "asin", "acos", "atan", "atan2", "sinh",
@@ -77,7 +80,7 @@ final class EditionCalls extends ClassVisitor
         public void visitMethodInsn(
             final int opcode, final String owner, final String name, final String type, final boolean isInterface)
         {
-            super.visitMethodInsn(opcode, ownerOf(owner, name), name, type, isInterface);
+            super.visitMethodInsn(opcode, ownerOf(owner, name), nameOf(owner, name), type, isInterface);
         }
 
         @Override
@@ -90,9 +93,13 @@ final class EditionCalls extends ClassVisitor
 
         private static Object redirected(final Object constant)
         {
-            return constant instanceof Handle it ? new Handle(
-                it.getTag(), ownerOf(it.getOwner(), it.getName()), it.getName(), it.getDesc(), it.isInterface()) :
-                constant;
+            return constant instanceof Handle it ? new Handle(it.getTag(), ownerOf(it.getOwner(), it.getName()),
+                nameOf(it.getOwner(), it.getName()), it.getDesc(), it.isInterface()) : constant;
+        }
+
+        private static String nameOf(final String owner, final String name)
+        {
+            return owner.equals(JUL_LOGGER) && name.equals("getGlobal") ? "global" : name;
         }
 
         private static String ownerOf(final String owner, final String name)
@@ -100,6 +107,10 @@ final class EditionCalls extends ClassVisitor
             if (owner.equals("java/lang/Math") && INEXACT.contains(name))
             {
                 return "java/lang/StrictMath";
+            }
+            if (owner.equals(JUL_LOGGER) && JUL_FACTORIES.contains(name))
+            {
+                return Type.getInternalName(JulLogger.class);
             }
             return owner.equals("java/lang/System") && name.equals("getLogger") ? LOGGER : owner;
         }

@@ -4,6 +4,7 @@ import io.muster.game.GameType;
 import io.muster.game.guard.GameThread;
 import io.muster.game.guard.GuardedCalls;
 import io.muster.game.log.GameLogger;
+import io.muster.game.log.JulLogger;
 import org.agrona.DirectBuffer;
 
 import java.net.URL;
@@ -22,7 +23,8 @@ final class ProvidedClasses
         Stream.of(GameType.class, DirectBuffer.class).map(ProvidedClasses::locationOf).toList();
 
     /** The classes that the loader's added code calls. */
-    private static final Set<String> CALLED = Stream.of(GameThread.class, GuardedCalls.class, GameLogger.class)
+    private static final Set<String> CALLED =
+        Stream.of(GameThread.class, GuardedCalls.class, GameLogger.class, JulLogger.class)
         .map((type) -> fileOf(type.getName())).collect(Collectors.toUnmodifiableSet());
 
     private ProvidedClasses()

@@ -31,7 +31,7 @@ public final class GameLogger implements System.Logger
     private final String name;
     private final ResourceBundle messages;
 
-    private GameLogger(final String name, final ResourceBundle messages)
+    GameLogger(final String name, final ResourceBundle messages)
     {
         this.name = Objects.requireNonNull(name);
         this.messages = messages;
@@ -81,18 +81,18 @@ public final class GameLogger implements System.Logger
     {
         if (isLoggable(level))
         {
-            add(level, formatted(localized(bundle, format), parameters), null);
+            add(level, withParameters(localized(bundle, format), parameters), null);
         }
     }
 
-    private String localized(final ResourceBundle given, final String key)
+    String localized(final ResourceBundle given, final String key)
     {
         final ResourceBundle bundle = given == null ? messages : given;
         return bundle != null && key != null && bundle.containsKey(key) ? bundle.getString(key) : key;
     }
 
     /** As with the logger of the JDK, a wrong format does not fail the game. */
-    private static String formatted(final String format, final Object[] parameters)
+    static String withParameters(final String format, final Object[] parameters)
     {
         try
         {

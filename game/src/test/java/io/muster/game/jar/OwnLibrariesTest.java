@@ -60,6 +60,16 @@ class OwnLibrariesTest
                     case "node": return org.HdrHistogram.Histogram.class;
                     case "system": Stream.of("a.Hall").map(System::getLogger).forEach((it) ->
                         it.log(System.Logger.Level.INFO, "{0} enters", "Ann")); return null;
+                    case "jul":
+                        var jul = Stream.of("a.Gate").map(java.util.logging.Logger::getLogger).findAny().get();
+                        jul.getParent().getHandlers()[0].setLevel(java.util.logging.Level.ALL);
+                        jul.setLevel(java.util.logging.Level.ALL);
+                        jul.fine("hidden");
+                        jul.log(java.util.logging.Level.WARNING, "{0} knocks", "A\\nnn");
+                        java.util.logging.Logger.getGlobal().severe(() -> "shut");
+                        java.util.logging.Logger.getAnonymousLogger(null).info("it's open");
+                        return null;
+                    case "global": return java.util.logging.Logger.getGlobal();
                 }
                 Exception thrown = new Exception("lost");
                 thrown.setStackTrace(new StackTraceElement[0]);
@@ -186,6 +196,16 @@ class OwnLibrariesTest
         assertEquals(List.of("INFO Hall: Ann enters", "INFO Toy: Ann has [1, 2] of 3", "WARN Toy: Bob fell",
             "\tjava.lang.Exception: lost", "ERROR Toy: {}", "\tjava.lang.Exception: lost", "INFO Toy: gold=7 sold"),
             lines);
+    }
+
+    @Test
+    void shouldPassTheLinesOfJavaUtilLoggingOnlyWithTheEdition()
+    {
+        obey(edition, "jul");
+
+        assertEquals(List.of("WARN Gate: A\\nnn knocks", "ERROR global: shut", "INFO global: it's open"), lines);
+        assertNull(java.util.logging.LogManager.getLogManager().getLogger("a.Gate"));
+        assertSame(java.util.logging.Logger.getGlobal(), obey(released, "global"));
     }
 
     private void assertSameResults(final DoubleUnaryOperator expected, final GameType type, final String order)
