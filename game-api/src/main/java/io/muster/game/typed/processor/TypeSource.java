@@ -177,6 +177,8 @@ final class TypeSource
         Mistake.unless(rules.ticksPerSecond() >= 1 && rules.ticksPerSecond() <= GameType.TICKS_PER_SECOND_MAX &&
             rules.rewindTicks() >= 0 && rules.rewindTicks() <= rules.ticksPerSecond(), game,
             "ticksPerSecond is 1 to " + GameType.TICKS_PER_SECOND_MAX + ", and rewindTicks is at most as many");
+        Mistake.unless(rules.graceSeconds() >= 0 && rules.graceSeconds() <= GameType.GRACE_SECONDS_MAX, game,
+            "graceSeconds is 1 to " + GameType.GRACE_SECONDS_MAX + ", or 0 for the setting master.grace");
         for (final VariableElement field : ElementFilter.fieldsIn(game.getEnclosedElements()))
         {
             Mistake.unless(field.getModifiers().containsAll(Set.of(Modifier.STATIC, Modifier.FINAL)) ||

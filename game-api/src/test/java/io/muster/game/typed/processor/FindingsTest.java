@@ -97,6 +97,17 @@ class FindingsTest
     }
 
     @Test
+    void shouldRefuseAGraceTimeBeyondItsLimits() throws IOException
+    {
+        assertMessages("""
+            @Rules(name = "a", seatsMax = 1, graceSeconds = 3601) class A extends TypedGame<S> { } // ! is 1 to 3600
+            @Rules(name = "b", seatsMax = 1, graceSeconds = -1) class B extends TypedGame<S> { } // ! graceSeconds is
+            @Rules(name = "c", seatsMax = 1, graceSeconds = 3600) class C extends TypedGame<S> { }
+            class S { int x; }
+            """, Map.of('!', "ERROR"));
+    }
+
+    @Test
     void shouldKeepTheEditionThroughIncrementalBuildsUntilItIsRemoved() throws IOException
     {
         final CompiledProject project = new CompiledProject(folder);
