@@ -110,7 +110,7 @@ final class Constants
         }
 
         final Name name = used.nameOf(object, owner);
-        return name != null || used.entersAllMaps ? name : nameInMap(object);
+        return name != null || used.entersAllMaps ? name : nameInCache(object);
     }
 
     private Name nameInHolders(final Object object)
@@ -119,19 +119,49 @@ final class Constants
         return name != null ? name : BY_HOST.get(object.getClass().getNestHost()).get(object);
     }
 
-    /** The objects in a map that {@link UsedConstants} has not entered have the names of the lower feature levels. */
-    private Name nameInMap(final Object object)
+    /** The objects in a list or a map that {@link UsedConstants} has not entered have the names of feature level 6. */
+    private Name nameInCache(final Object object)
     {
         final ObjectKind kind = ObjectKind.of(object, true);
         final Name name =
             kind == null || kind == ObjectKind.OBJECT || kind == ObjectKind.RECORD ? nameInHolders(object) : null;
-        return name != null && name.key().startsWith(keyOf("")) ? name : null;
+        if (name == null || name.key().isEmpty())
+        {
+            return null;
+        }
+        if (!used.hasSeen(object))
+        {
+            warnOfCache(name);
+        }
+
+        return name;
+    }
+
+    private static void warnOfCache(final Name name)
+    {
+        Warnings.add(name.owner().getSimpleName() + "." + name.field(), "is filled while games run, and a state has" +
+            " one of its objects. After a move or a takeover that object may be null or another one; fill the" +
+            " collection in a static initializer, or declare @Edition(1)");
     }
 
     Object valueOf(final Name name) throws NoSuchFieldException
     {
         final Object value = used == null ? null : used.valueOf(name);
-        return value != null ? value : name.value();
+        if (value != null || used == null || name.field().isEmpty() || name.key().isEmpty() ||
+            name.key().startsWith("/"))
+        {
+            return value != null ? value : name.value();
+        }
+
+        final Object whole = new Name(name.owner(), name.field(), "").value();
+        final Object part =
+            whole instanceof Map<?, ?> || Integer.parseInt(name.key()) < listOf(whole).size() ? name.value() : null;
+        if (!used.hasSeen(part))
+        {
+            warnOfCache(name);
+        }
+
+        return part;
     }
 
     /**

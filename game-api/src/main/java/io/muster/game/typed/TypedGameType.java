@@ -2,9 +2,11 @@ package io.muster.game.typed;
 
 import io.muster.game.Game;
 import io.muster.game.GameType;
+import io.muster.game.runner.Editions;
 import io.muster.game.runner.RestoreCheck;
 import io.muster.game.typed.wire.GameShape;
 
+import java.lang.reflect.ParameterizedType;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,9 +46,24 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
     @Override
     public final Game newGame()
     {
+        findConstants();
         final G game = newRules();
         game.bind(this, (number, seat, slots) -> callInput(game, number, seat, slots));
         return game;
+    }
+
+    /**
+     * For the host: finds the constants of a game with the edition. The host calls this before any game or service of
+     * the jar can fill a static cache. Without the edition, classes must be initialized in the order of their use.
+     */
+    public final void findConstants()
+    {
+        if (used == null && Editions.of(getClass()) > 0 &&
+            getClass().getGenericSuperclass() instanceof ParameterizedType base &&
+            base.getActualTypeArguments()[0] instanceof Class<?> game)
+        {
+            findConstantsOf(game);
+        }
     }
 
     /** For the host: returns the first field in which the restored copy of a game differs, and the likely cause. */

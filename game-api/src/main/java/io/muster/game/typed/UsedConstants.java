@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +41,7 @@ final class UsedConstants
     private static final int OBJECTS_MAX = 1 << 18;
     private static final int DEPTH_MAX = 12;
 
+    private static final Pattern FIXED = Pattern.compile("Immutable|Unmodifiable|Empty|Singleton|Copies|Arrays\\$");
     private static final Fingerprints FINGERPRINTS = new Fingerprints((object) -> null);
 
     /** The JDK returns these objects again and again, so a copy of one would differ from the next. */
@@ -53,10 +55,11 @@ final class UsedConstants
     {
     }
 
-    /** False without the edition, where a map that can change may be a cache with other contents in each process. */
+    /** False without the edition, where a collection that can change may be a cache, which differs by process. */
     final boolean entersAllMaps;
 
     private final Map<Object, Name> names = new IdentityHashMap<>();
+    private final Set<Object> inCaches = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Map<Name, Object> values = new HashMap<>();
     private final Map<Class<?>, Map<Object, Name>> aroundClass = new ConcurrentHashMap<>();
     private final Class<?> game;
@@ -94,6 +97,12 @@ final class UsedConstants
     Object valueOf(final Name name)
     {
         return values.get(name);
+    }
+
+    /** True if the search has met an object in a collection that it has not entered. */
+    boolean hasSeen(final Object object)
+    {
+        return inCaches.contains(object);
     }
 
     /** A restore interns its texts, so a literal needs no name. */
@@ -234,7 +243,11 @@ final class UsedConstants
                 .filter((it) -> !it.getType().isPrimitive() && (kind == ObjectKind.RECORD || isOfProject(
                 it.getDeclaringClass()))).forEach((it) -> parts.put(it.getName(), ObjectFields.valueOf(it, value)));
         }
-        else if (kind != null && (entersAllMaps || !mayBeCache(value)))
+        else if (!entersAllMaps && mayBeCache(value))
+        {
+            inCaches.addAll(value instanceof Map<?, ?> map ? map.values() : (Collection<?>)value);
+        }
+        else if (kind != null)
         {
             final List<?> elements = elementsOf(value);
             for (int i = 0; i < elements.size(); i++)
@@ -249,9 +262,8 @@ final class UsedConstants
 
     private static boolean mayBeCache(final Object value)
     {
-        return value instanceof HashMap<?, ?> || value instanceof TreeMap<?, ?> ||
-            value instanceof IdentityHashMap<?, ?> ||
-            value instanceof Map<?, ?> && value.getClass().getSimpleName().startsWith("Synchronized");
+        return (value instanceof Map<?, ?> || value instanceof Collection<?>) &&
+            !FIXED.matcher(value.getClass().getName()).find();
     }
 
     private static List<?> elementsOf(final Object value)

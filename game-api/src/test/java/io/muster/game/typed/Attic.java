@@ -14,6 +14,7 @@ import org.dyn4j.world.listener.ContactListenerAdapter;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -29,7 +30,8 @@ public final class Attic extends TypedGame<Attic.Things>
     static final int[] SOUTH = { 0, -1 };
     static final Cell ORIGIN = new Cell(0, 0);
     static final String TITLE = "attic " + NORTH;
-    static final Map<TimeUnit, int[]> STEPS = new EnumMap<>(Map.of(TimeUnit.DAYS, new int[1]));
+    static final Map<TimeUnit, int[]> STEPS =
+        Collections.unmodifiableMap(new EnumMap<>(Map.of(TimeUnit.DAYS, new int[1])));
     static final Comparator<Cell> BY_X = Comparator.comparingInt(Cell::x);
 
     record Cell(int x, int y)

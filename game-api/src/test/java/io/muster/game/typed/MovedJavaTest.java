@@ -170,6 +170,25 @@ class MovedJavaTest
     }
 
     @Test
+    void shouldCopyAnArrayOfAStaticListAndNameAListWhoseObjectIsMissing()
+    {
+        Pantry.PATHS.add(new int[]{ 1 });
+        Pantry.OPENED.add(new Pantry.Jar());
+        final TypedRehearsal<Pantry.Shelf> pantry = new TypedRehearsal<>(new PantryType(), 1);
+        pantry.state().anything = new Object[]{ Pantry.PATHS.get(0), Pantry.OPENED.get(0) };
+        final byte[] snapshot = pantry.rehearsal().snapshot();
+
+        Pantry.PATHS.set(0, new int[]{ 2 });
+        Pantry.OPENED.clear();
+        final TypedRehearsal<Pantry.Shelf> elsewhere = new TypedRehearsal<>(new PantryType(), 1);
+        elsewhere.rehearsal().game().restore(new UnsafeBuffer(snapshot), 0, snapshot.length);
+
+        assertArrayEquals(new int[]{ 1 }, (int[])((Object[])elsewhere.state().anything)[0]);
+        assertTrue(Warnings.has("Pantry.OPENED"));
+        assertFalse(Warnings.has("Pantry.JARS"));
+    }
+
+    @Test
     void shouldKeepConstantsAndLiteralsInFieldsWithSlots()
     {
         final TypedRehearsal<Attic.Compass.Needle> compass = new TypedRehearsal<>(new CompassType(), 1);

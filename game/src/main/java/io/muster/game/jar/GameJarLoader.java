@@ -5,6 +5,7 @@ import io.muster.game.guard.StepStopped;
 import io.muster.game.runner.ConfigFiles;
 import io.muster.game.runner.ContextLoaders;
 import io.muster.game.runner.GameTypeValidator;
+import io.muster.game.typed.TypedGameType;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
@@ -96,6 +97,8 @@ final class GameJarLoader
         types.forEach(ConfigFiles::check);
         // This may run the static initializer of a game, whose failure is that of the jar.
         types.forEach(GameType::leaderboards);
+        types.stream().filter(TypedGameType.class::isInstance)
+            .forEach((type) -> ((TypedGameType<?, ?>)type).findConstants());
         loader.loadServices();
         return types;
     }
