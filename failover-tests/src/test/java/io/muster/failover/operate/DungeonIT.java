@@ -63,12 +63,13 @@ class DungeonIT
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldPassItsTestsAndTheLinters() throws IOException
     {
+        succeed(List.of("sh", "-c", "cd my-game/web && npm install --prefer-offline --no-audit"));
         succeed(List.of("env", "MAVEN_OPTS=" + String.join(" ", JvmCommandLine.QUICK_START),
             "my-game/mvnw", "-q", "-B", "-f", "my-game/pom.xml", "package"));
         assertTrue(Files.exists(folder.resolve("my-game/target/surefire-reports/games.mygame.DungeonTest.txt")));
 
         new Operator(folder).run("generate my-game/target/my-game.jar --typescript my-game/web/src/generated");
-        succeed(List.of("sh", "-c", "cd my-game/web && npm install --prefer-offline --no-audit && npm run build"));
+        succeed(List.of("sh", "-c", "cd my-game/web && npm run build"));
 
         // The page has the rules of the SDK.
         for (final String file : List.of("package.json", "package-lock.json", "eslint.config.js"))
