@@ -72,15 +72,25 @@ class SeatScenarioTest
         assertEquals(2, player.answeredInputs());
     }
 
+    /** The second type has no standby, which would take the game over. */
     @Test
     void shouldKeepTheLastOutputWhileTheGameNodeStops()
     {
+        player.leave();
+        await(player::isFree);
+        player.create(SimulatedGames.typeOf(1));
+        await(() -> player.instanceId() != 0 && player.answeredInputs() == 1);
         final int gameNodeId = world.checker().model().instance(player.instanceId()).nodeId();
-        world.gameTypes().get(0).resumeFaults();
+        world.gameTypes().get(1).resumeFaults();
         player.play(GameAction.END);
         world.run(4);
+        player.quit();
         player.disconnect();
+        world.run(200);
+
         world.nodes().stream().filter((node) -> node.nodeId() == gameNodeId).forEach(SimulatedNode::stop);
+        world.run(1_000);
+        player.endQuit();
         await(player::isFree);
 
         assertEquals(2, player.answeredInputs());
