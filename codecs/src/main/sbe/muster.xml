@@ -3772,7 +3772,7 @@
         <field name="phase" id="13" type="uint8" description="0 while the game is played, 1 after EndInstance, 2 after InstanceOver"/>
         <field name="endReason" id="14" type="SeatReason" description="From the later of these two messages, or 0"/>
         <field name="isPrivate" id="15" type="BooleanType" sinceVersion="7" description="As in StartInstance"/>
-        <field name="keepsTickets" id="16" type="BooleanType" sinceVersion="7" description="TRUE for a running layer whose game has an edition"/>
+        <field name="travel" id="16" type="uint8" sinceVersion="7" description="1 if the running game has an edition, 2 if the instance is also a layer; otherwise 0"/>
     </sbe:message>
     <sbe:message name="KickRecord" id="451" semanticType="master>master" sinceVersion="5" description="A user that an operator has kicked lately">
         <field name="recordId" id="1" type="int64"/>
@@ -4749,6 +4749,12 @@
         <group name="users" id="6" dimensionType="idGroup" description="Further members in this instance follow in another message">
             <field name="userId" id="7" type="int64"/>
         </group>
+    </sbe:message>
+    <sbe:message name="HandOverWaits" id="808" semanticType="game>master" sinceVersion="7" description="The game has let a member of a group go, but the player has not acknowledged its last events for two seconds">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="userId" id="2" type="int64"/>
+        <field name="eventSeq" id="3" type="int64" description="From OfferSeat"/>
+        <field name="transferId" id="4" type="int64" description="From HandOverGroup"/>
     </sbe:message>
     <sbe:message name="TransferFailed" id="794" semanticType="master>player" sinceVersion="7" description="The player and its group do not get their new seats. A player that has left a seat returns to it. A player whose own request has failed gets Refused instead">
         <field name="eventSeq" id="1" type="int64"/>

@@ -1,5 +1,7 @@
 package io.muster.game.instance;
 
+import io.muster.codecs.Capability;
+import io.muster.game.Arrival;
 import io.muster.game.runner.GroupCalls;
 import io.muster.game.store.SeatOffer;
 import io.muster.game.store.StoreReply;
@@ -23,6 +25,8 @@ final class Arrivals
     private final Map<Long, Gathering> gatherings = new HashMap<>();
     /** The members whose steps have been made. It is empty between two groups. */
     private final List<SeatOffer> joining = new ArrayList<>();
+    /** The members that are joining, while the master has no reply for them. It is empty between two steps. */
+    private final List<SeatOffer> unconfirmed = new ArrayList<>();
     private final Instance instance;
 
     private static final class Gathering
@@ -116,12 +120,43 @@ final class Arrivals
         }
         if (isAccepted(nowNs))
         {
-            // The master seats nobody before the last acceptance, and would refuse what the first join asks for.
-            joining.forEach(instance::accept);
-            joining.forEach((member) -> instance.seat(member.seat(), member, nowNs));
+            seat(joining, nowNs);
             joining.clear();
         }
         releaseUnseated();
+    }
+
+    /** True for a single player that returns to its former game, or whose entry is refunded, if it is declined. */
+    boolean mayTurnBack(final SeatOffer offer)
+    {
+        return offer.journey().groupSize() != 0 || offer.player().arrival() == Arrival.TRANSFERRED &&
+            instance.runner.stage().exactFeatureLevel() >= Capability.GROUP_TRAVEL.level();
+    }
+
+    /** Makes the joins before the master learns of them, so that all members turn back if the game fails there. */
+    void seat(final List<SeatOffer> members, final long nowNs)
+    {
+        unconfirmed.addAll(members);
+        for (final SeatOffer member : members)
+        {
+            instance.seat(member.seat(), member, nowNs);
+            if (instance.runner.failure() != null && !unconfirmed.isEmpty())
+            {
+                unconfirmed.clear();
+                instance.declineForGame(member);
+            }
+        }
+        confirm();
+    }
+
+    /** Accepts the members that are joining. The master would refuse what a game asks for an unseated player. */
+    void confirm()
+    {
+        if (!unconfirmed.isEmpty())
+        {
+            unconfirmed.forEach(instance::accept);
+            unconfirmed.clear();
+        }
     }
 
     private boolean isAccepted(final long nowNs)

@@ -34,6 +34,7 @@ final class GameActions implements GameListener
     /** Null if the game does not use the store. */
     private final InstanceAccounts accounts;
     private final Departures departures;
+    private final Arrivals arrivals;
     private final InstanceHost host;
     private final UnsafeBuffer stateView = new UnsafeBuffer(0, 0);
     private final GameLog log = this::addLogLine;
@@ -52,6 +53,7 @@ final class GameActions implements GameListener
         final SeatClosing closing,
         final InstanceAccounts accounts,
         final Departures departures,
+        final Arrivals arrivals,
         final InstanceHost host)
     {
         this.id = id;
@@ -61,6 +63,7 @@ final class GameActions implements GameListener
         this.closing = closing;
         this.accounts = accounts;
         this.departures = departures;
+        this.arrivals = arrivals;
         this.host = host;
         runner = new GameRunner(setup, game, this);
     }
@@ -108,6 +111,7 @@ final class GameActions implements GameListener
             endSeat(members.get(i));
             GroupCalls.leave(runner, members.get(i).number);
             closing.closeTransferred(members.get(i), transferId, states.get(i), timeNs);
+            members.get(i).end.holdsUpGroup = true;
         }
         departing = List.of();
     }
@@ -212,6 +216,7 @@ final class GameActions implements GameListener
         {
             hash.add(keyword).add(accountId).add(value).add(subValue);
         }
+        arrivals.confirm();
         host.master().reportScore(id, runner.stage().tick(), keyword, accountId, value, subValue);
     }
 
@@ -237,6 +242,7 @@ final class GameActions implements GameListener
             hash.add(seat).add(area).add(destination.instanceId());
         }
 
+        arrivals.confirm();
         departures.ask(seats.at(seat), destination);
     }
 
@@ -250,6 +256,7 @@ final class GameActions implements GameListener
             hash.add(request.hashCode());
         }
 
+        arrivals.confirm();
         departures.ask(members, isParty, target);
     }
 
@@ -299,6 +306,7 @@ final class GameActions implements GameListener
     public void onResult(final int[] ranks)
     {
         game.recordResult(ranks);
+        arrivals.confirm();
         host.master().reportResult(id, ranks);
     }
 
@@ -306,6 +314,7 @@ final class GameActions implements GameListener
     public void onResult(final long[] userIds, final int[] ranks)
     {
         game.recordResult(userIds, ranks);
+        arrivals.confirm();
         host.master().reportResult(id, userIds, ranks, seats.lastUserIds());
     }
 

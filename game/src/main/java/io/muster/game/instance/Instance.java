@@ -29,6 +29,7 @@ import io.muster.game.store.SeatOffer;
 import io.muster.game.store.StoreReply;
 import org.agrona.DirectBuffer;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -100,7 +101,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         inputs = new PlayerInputs(id, type, seats, host);
         accounts = type.usesStore() ? new InstanceAccounts(id, prepared.setup(), host.store(), this) : null;
         closing = new SeatClosing(id, seats, inputs, host);
-        actions = new GameActions(id, prepared.setup(), game, seats, closing, accounts, departures, host);
+        actions = new GameActions(id, prepared.setup(), game, seats, closing, accounts, departures, arrivals, host);
         runner = actions.runner;
         traffic = new SeatTraffic(id, seats, inputs, closing, actions, host);
         reports = new RoomReports(id, runner, host);
@@ -303,6 +304,11 @@ public final class Instance implements InstanceAccounts.JoinListener
         {
             declineForGame(offer);
             return false;
+        }
+        if (arrivals.mayTurnBack(offer))
+        {
+            arrivals.seat(List.of(offer), nowNs);
+            return true;
         }
         accept(offer);
         seat(place, offer, nowNs);

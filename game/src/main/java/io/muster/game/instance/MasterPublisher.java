@@ -3,6 +3,7 @@ package io.muster.game.instance;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.Capability;
 import io.muster.codecs.DescribeInstanceEncoder;
+import io.muster.codecs.HandOverWaitsEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
 import io.muster.codecs.InstanceMissingEncoder;
 import io.muster.codecs.InstanceNotStartedEncoder;
@@ -288,6 +289,12 @@ public final class MasterPublisher
             .userId(seat.userId).eventSeq(seat.offeredEventSeq).transferId(transferId)
             .isKept(state == null ? BooleanType.TRUE : BooleanType.FALSE)
             .putState(state == null ? message : state, 0, state == null ? 0 : state.capacity()).encodedLength());
+    }
+
+    void handOverWaits(final long instanceId, final Seat seat)
+    {
+        send(new HandOverWaitsEncoder().wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
+            .userId(seat.userId).eventSeq(seat.offeredEventSeq).transferId(seat.end.transferId).encodedLength());
     }
 
     void instanceOver(final long instanceId, final SeatReason reason)

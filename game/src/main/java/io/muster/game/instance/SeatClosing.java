@@ -27,6 +27,8 @@ final class SeatClosing
     static final long INPUTS_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
     /** The wait for a disconnected player that the game has released. The game may want the seat for another. */
     static final long ABSENT_WAIT_NS = TimeUnit.SECONDS.toNanos(3);
+    /** The wait for a member of a group, after which the master may blame the player for a late hand-over. */
+    static final long SILENT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final long instanceId;
     private final Seats seats;
@@ -195,6 +197,11 @@ final class SeatClosing
             if (isDone(seat, nowNs) && (end.reason == LEFT || host.master().knowsRooms()))
             {
                 release(seat, nowNs);
+            }
+            else if (end.holdsUpGroup && nowNs - end.sinceNs >= SILENT_NS)
+            {
+                end.holdsUpGroup = false;
+                host.master().handOverWaits(instanceId, seat);
             }
             mayHaveWork |= end.reason != null || end.leaveReason != null;
         }

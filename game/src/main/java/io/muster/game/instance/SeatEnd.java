@@ -24,6 +24,8 @@ final class SeatEnd
     /** The transfer and the game's state for it, if the reason is TRANSFERRED. */
     long transferId;
     DirectBuffer state = NO_STATE;
+    /** True while a group waits for the seat, and the master has not been told that the player is silent. */
+    boolean holdsUpGroup;
     /** The time at which the present step began. */
     long sinceNs;
     /** The longest duration of the present step. */
@@ -47,5 +49,6 @@ final class SeatEnd
         reason = null;
         text = "";
         state = NO_STATE;
+        holdsUpGroup = false;
     }
 }

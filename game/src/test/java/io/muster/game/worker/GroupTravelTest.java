@@ -9,6 +9,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -174,6 +176,36 @@ class GroupTravelTest
         worker.offer(1, "passing", 2, NONE);
 
         assertEquals(List.of("accepted 1", "accepted 2", "send 1", "send 2"), worker.commands());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 1, 2 })
+    void shouldAcceptNobodyIfAJoinThrows(final int size)
+    {
+        start();
+        for (int seat = 0; seat < size; seat++)
+        {
+            worker.offer(seat, seat == size - 1 ? "poison" : "ada", size, NONE);
+        }
+
+        assertEquals(List.of("declined " + size + " GAME_FAILED", "ended 1 GAME_FAILED"), worker.commands());
+        assertEquals(1, worker.node.failures.size());
+        worker.node.failures.clear();
+    }
+
+    @Test
+    void shouldReportOnceAMemberThatDoesNotAcknowledgeItsEvents()
+    {
+        start("ada", "bob");
+        worker.input("shout");
+        worker.replyForGroup(0, NONE, 1, 2);
+        worker.node.stall(1_900);
+        assertEquals(List.of(BOB_HANDED), worker.commands());
+
+        worker.node.stall(200);
+        worker.node.advance(40);
+
+        assertEquals(List.of("waits for 1"), worker.commands());
     }
 
     @Test

@@ -88,6 +88,10 @@ final class PortalGame implements Game
     public void join(final int seat, final Player player)
     {
         calls.add("join " + seat);
+        if (player.name().equals("poison"))
+        {
+            throw new IllegalStateException("poison");
+        }
         if (player.name().equals("passing"))
         {
             stage.transfer(seat, Destination.area("town"));
@@ -105,6 +109,7 @@ final class PortalGame implements Game
                 case "crowd" ->
                     IntStream.range(0, CROWD).forEach((i) -> stage.transferParty(seat, Destination.area("forest")));
                 case "party" -> stage.transferParty(seat, Destination.area("forest"));
+                case "shout" -> stage.send(seat, payload, offset, length);
                 case "home" -> stage.transfer(seat, Destination.area("town"));
                 default -> stage.end();
             }

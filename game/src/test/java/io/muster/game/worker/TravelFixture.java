@@ -3,6 +3,7 @@ package io.muster.game.worker;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.HandOverEncoder;
 import io.muster.codecs.HandOverGroupEncoder;
+import io.muster.codecs.HandOverWaitsDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -111,6 +112,8 @@ final class TravelFixture
                 "send " + new RequestTransferDecoder().wrapAndApplyHeader(buffer, offset, header).userId();
             case RequestGroupTransferDecoder.TEMPLATE_ID ->
                 summaryOf(new RequestGroupTransferDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case HandOverWaitsDecoder.TEMPLATE_ID ->
+                "waits for " + new HandOverWaitsDecoder().wrapAndApplyHeader(buffer, offset, header).userId();
             case SeatHandedOverDecoder.TEMPLATE_ID ->
             {
                 final var it = new SeatHandedOverDecoder().wrapAndApplyHeader(buffer, offset, header);

@@ -58,6 +58,7 @@ import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.ScheduleSeasonDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
+import io.muster.codecs.HandOverWaitsDecoder;
 import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
 import io.muster.codecs.StandbyFailedDecoder;
@@ -165,6 +166,7 @@ final class CommandDispatcher
     private final ReportFitDecoder reportFit = new ReportFitDecoder();
     private final RequestTransferDecoder requestTransfer = new RequestTransferDecoder();
     private final SeatHandedOverDecoder seatHandedOver = new SeatHandedOverDecoder();
+    private final HandOverWaitsDecoder handOverWaits = new HandOverWaitsDecoder();
     private final RequestGroupTransferDecoder requestGroupTransfer = new RequestGroupTransferDecoder();
     private final CreateForCallerDecoder createForCaller = new CreateForCallerDecoder();
     private final NodeCommands nodes;
@@ -376,6 +378,7 @@ final class CommandDispatcher
                 on(from, requestTransfer.wrapAndApplyHeader(buffer, offset, header));
             case SeatHandedOverDecoder.TEMPLATE_ID ->
                 on(from, seatHandedOver.wrapAndApplyHeader(buffer, offset, header));
+            case HandOverWaitsDecoder.TEMPLATE_ID -> on(from, handOverWaits.wrapAndApplyHeader(buffer, offset, header));
             case RequestGroupTransferDecoder.TEMPLATE_ID ->
                 areas.groups().on(from, requestGroupTransfer.wrapAndApplyHeader(buffer, offset, header));
             case CreateForCallerDecoder.TEMPLATE_ID ->
@@ -422,6 +425,11 @@ final class CommandDispatcher
     }
 
     private void on(final Node from, final SeatHandedOverDecoder command)
+    {
+        areas.on(games.userOf(from, command.instanceId(), command.userId(), command.eventSeq()), command);
+    }
+
+    private void on(final Node from, final HandOverWaitsDecoder command)
     {
         areas.on(games.userOf(from, command.instanceId(), command.userId(), command.eventSeq()), command);
     }

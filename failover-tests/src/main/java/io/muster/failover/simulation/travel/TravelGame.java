@@ -36,6 +36,7 @@ final class TravelGame implements Game
     private static final int TRANSFERS_ONE_IN = 4;
     private static final int KEEPS_ONE_IN = 20;
     private static final int BROKEN_ONE_IN = 10;
+    private static final int FATAL_ONE_IN = 40;
 
     private final TravelRules rules;
     private final GroupTravelsWhole invariant;
@@ -145,6 +146,11 @@ final class TravelGame implements Game
         if (player.arrival() == Arrival.RETURNED && invariant.wasAskedByGame(luggage))
         {
             refusalsDue.add(player.userId());
+        }
+        if (!isTown &&
+            (stage.random().nextInt(FATAL_ONE_IN) == 0 && rules.isRandom || player.userId() == rules.fatalUserId))
+        {
+            throw new IllegalStateException("a simulated dungeon fails at a join");
         }
         if (!isTown)
         {

@@ -14,6 +14,8 @@ public final class TravelRules
 {
     /** The user that dungeons decline. */
     public long declinedUserId;
+    /** The user at whose {@code join} dungeons throw. */
+    public long fatalUserId;
     /** The user that towns decline. */
     public long barredUserId;
     /** The user that towns do not hand over. */

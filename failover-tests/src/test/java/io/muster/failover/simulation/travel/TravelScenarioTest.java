@@ -86,6 +86,34 @@ class TravelScenarioTest
         assertEquals(3, travel.membersReturned());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = { 0, 2 })
+    void shouldReturnAllWhenTheDungeonThrowsAtAJoin(final int member)
+    {
+        meetInTown();
+        travel.rules.fatalUserId = userId(member);
+
+        travel.rules.send(userIds(), false);
+
+        await(() -> party.stream().allMatch(this::isRefused), "the town gets no refusal");
+        awaitTogetherIn(TravelGame.TOWN);
+        party.forEach((it) -> assertEquals(List.of(RefusalCode.GAME_FAILED), facetOf(it).failures));
+        assertEquals(3, travel.membersReturned());
+    }
+
+    @Test
+    void shouldLetALeaderTakeItsPartyOutOfADungeon()
+    {
+        meetInTown();
+        sendAndRun(0);
+        awaitTogetherIn(TravelGame.DUNGEON);
+
+        parties.facetOf(party.get(0)).party().rooms().enter(TravelFeature.AREAS.get(0), new byte[0]);
+
+        awaitTogetherIn(TravelGame.TOWN);
+        assertEquals(List.of(), facetOf(party.get(0)).failures);
+    }
+
     @Test
     void shouldLetNobodyLeaveWhenTheTownKeepsOne()
     {
@@ -296,11 +324,16 @@ class TravelScenarioTest
 
         portal.order(party.get(0), true, true);
         await(() -> portal.refundsOf(party.get(0)) == 1, "the broken dungeon is not refunded");
+        travel.rules.fatalUserId = userId(1);
+        portal.order(party.get(0), true, false);
+        await(() -> portal.refundsOf(party.get(0)) == 2, "the dungeon that throws is not refunded");
+        awaitTogetherIn(TravelGame.TOWN);
+        travel.rules.fatalUserId = 0;
         portal.order(party.get(0), true, false);
 
         awaitTogetherIn(TravelGame.DUNGEON);
         portal.settle();
-        assertEquals(1, portal.refundsOf(party.get(0)));
+        assertEquals(2, portal.refundsOf(party.get(0)));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.muster.master.engine.area;
 import io.muster.codecs.Capability;
 import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.FollowPartyDecoder;
+import io.muster.codecs.HandOverWaitsDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
@@ -143,15 +144,15 @@ public final class Areas implements SeatFeature
         return areas.byName(definition.area()) != NONE ? Integer.MAX_VALUE : areas.table.slab().room();
     }
 
-    /** Notes the edition of a layer, before its first players get their seats. */
+    /** Notes the edition of a game, before its first players get their seats. */
     public void on(final Node from, final InstanceStartedDecoder command)
     {
         final int instance = instances.byId(command.instanceId());
         if (command.edition() != 0 && command.edition() != InstanceStartedDecoder.editionNullValue() &&
             level.has(Capability.GROUP_TRAVEL) && instance != NONE && !instances.isRunning(instance) &&
-            instances.nodeId(instance) == from.nodeId() && isLayer(instance))
+            instances.nodeId(instance) == from.nodeId())
         {
-            instances.rooms().setKeepsTickets(instance);
+            instances.rooms().setEdition(instance, isLayer(instance));
         }
     }
 
@@ -220,6 +221,15 @@ public final class Areas implements SeatFeature
         if (user != NONE && users.isSeated(user) && !users.isSpectator(user))
         {
             journeys.on(user, command);
+        }
+    }
+
+    /** @param user of the seat that the command is about, or NONE. */
+    public void on(final int user, final HandOverWaitsDecoder command)
+    {
+        if (user != NONE)
+        {
+            journeys.onSilent(user, command.transferId());
         }
     }
 

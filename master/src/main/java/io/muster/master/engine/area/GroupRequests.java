@@ -48,7 +48,7 @@ public final class GroupRequests
 
     // Of the request that is being handled.
     private Companions group;
-    /** The instance whose game asks, or 0. */
+    /** The instance whose game asks, or from which a leader takes its party; or 0. */
     private long sourceId;
     /** The member because of which the request is refused, or 0. */
     private long causeId;
@@ -77,7 +77,8 @@ public final class GroupRequests
 
     public void on(final int user, final TravelWithPartyDecoder request)
     {
-        reset(0);
+        final long presentId = users.instanceId(user);
+        reset(presentId != 0 && instances.rooms().knowsGroups(instances.byId(presentId)) ? presentId : 0);
         RefusalCode refusal = parties.partyIdOf(user) == 0 ? RefusalCode.NOT_IN_PARTY : gather(user, true);
         refusal = refusal != RefusalCode.NONE ? refusal :
             targets.choose(user, group, request.area(), request.instanceId(), true);
@@ -208,9 +209,9 @@ public final class GroupRequests
         }
     }
 
-    private void reset(final long askingInstanceId)
+    private void reset(final long newSourceId)
     {
-        sourceId = askingInstanceId;
+        sourceId = newSourceId;
         causeId = 0;
         named.clear();
         listed.reset(0);
@@ -251,7 +252,7 @@ public final class GroupRequests
         return isUserFree;
     }
 
-    /** A game may send its own players away from any instance. */
+    /** Only the players of the source may leave an instance that is no area. */
     private RefusalCode refusalOfMember(final int user)
     {
         return sourceId != 0 && users.instanceId(user) == sourceId ?

@@ -517,18 +517,44 @@ final class Journeys implements JourneyKeeper
         }
     }
 
-    /** Ends the journeys whose members were not handed over in time. A node that is behind excuses its players. */
+    /** Notes that the hand-over of a member waits for the player, and not for its game. */
+    void onSilent(final int user, final long transferId)
+    {
+        final int record = travellers.of(user);
+        if (travellers.isIn(record, LEAVING) && travellers.get(record, JOURNEY) == transferId)
+        {
+            travellers.put(record, CODE, RefusalCode.USER_DETACHED.value());
+        }
+    }
+
+    /** Ends the journeys whose members were not handed over in time. Only a player known to be silent is blamed. */
     void tick()
     {
         for (int due = travellers.firstDue(clock.nowMs()); due != NONE; due = travellers.firstDue(clock.nowMs()))
         {
-            final int user = travellers.user(due);
-            final Node source = directories.nodes().byId(instances.nodeId(instances.byId(users.instanceId(user))));
-            final boolean isExcused = source.isSuspended() || !source.isResponsive() ||
-                clock.nowMs() - source.lastContactMs() > LEAVING_MAX_MS / 2;
-            fail(due, user, !isExcused,
-                isExcused ? RefusalCode.INSTANCE_UNAVAILABLE : RefusalCode.USER_DETACHED, CauseText.NONE);
+            int silent = firstWith(due);
+            while (silent != NONE && !isSilent(silent))
+            {
+                silent = next(silent);
+            }
+            fail(due, travellers.user(silent == NONE ? due : silent), silent != NONE,
+                silent == NONE ? RefusalCode.INSTANCE_UNAVAILABLE : RefusalCode.USER_DETACHED, CauseText.NONE);
         }
+    }
+
+    /** A game node that is behind may have the player's acknowledgement by now, and a session node may hold it up. */
+    private boolean isSilent(final int record)
+    {
+        final int user = travellers.user(record);
+        return travellers.isIn(record, LEAVING) && travellers.get(record, CODE) != RefusalCode.NONE.value() &&
+            isHeard(instances.nodeId(instances.byId(users.instanceId(user)))) &&
+            !users.isDetached(user) && isHeard(users.nodeId(user));
+    }
+
+    private boolean isHeard(final int nodeId)
+    {
+        final Node node = directories.nodes().byId(nodeId);
+        return !node.isSuspended() && node.isResponsive() && clock.nowMs() - node.lastContactMs() <= LEAVING_MAX_MS / 2;
     }
 
     /**

@@ -89,10 +89,10 @@ public final class RoomDirectory
         setOptions(instance, 0, 0, true);
     }
 
-    /** Marks a layer whose game has an edition. */
-    public void setKeepsTickets(final int instance)
+    /** Marks an instance whose game has an edition. */
+    public void setEdition(final int instance, final boolean isLayer)
     {
-        slab.put(instance, RoomFields.KEEPS_TICKETS, 1);
+        slab.put(instance, RoomFields.TRAVEL, isLayer ? RoomFields.WITH_TICKETS : RoomFields.IN_GROUPS);
     }
 
     /** Replaces the facts that the game decides. @param newLabel the whole buffer, at most 256 bytes. */
@@ -198,7 +198,13 @@ public final class RoomDirectory
     /** True if the players of an instance may have tickets, and may ask for rooms. */
     public boolean keepsTickets(final int instance)
     {
-        return get(instance, RoomFields.KEEPS_TICKETS) != 0;
+        return get(instance, RoomFields.TRAVEL) == RoomFields.WITH_TICKETS;
+    }
+
+    /** True if a game expects that a player stays although it was handed over, since another member is kept. */
+    public boolean knowsGroups(final int instance)
+    {
+        return get(instance, RoomFields.TRAVEL) != 0;
     }
 
     /** True if the game has ended, or was asked to end. */

@@ -42,8 +42,11 @@ final class RoomFields
     static final Field END_REASON =
         ROOMS.internal("end-reason", RoomRecordDecoder.endReasonEncodingOffset(), Byte.BYTES);
     static final Field IS_PRIVATE = ROOMS.internal("private", RoomRecordDecoder.isPrivateEncodingOffset(), Byte.BYTES);
-    static final Field KEEPS_TICKETS =
-        ROOMS.internal("keeps-tickets", RoomRecordDecoder.keepsTicketsEncodingOffset(), Byte.BYTES);
+    static final Field TRAVEL = ROOMS.internal("travel", RoomRecordDecoder.travelEncodingOffset(), Byte.BYTES);
+
+    /** The values of {@link #TRAVEL} for a game with an edition. */
+    static final int IN_GROUPS = 1;
+    static final int WITH_TICKETS = 2;
 
     private RoomFields()
     {

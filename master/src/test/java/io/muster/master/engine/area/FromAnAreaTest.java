@@ -145,6 +145,44 @@ class FromAnAreaTest
         it.expectSettled("1 in 2, 2 in 2");
     }
 
+    @Test
+    void shouldEndNoTicketIfTheGameIsLateWithAHandOver()
+    {
+        it.enter(1, 2);
+        it.place(1, 2);
+        it.start(2);
+        it.forget();
+
+        it.advance(Journeys.LEAVING_MAX_MS);
+
+        assertEquals(List.of("1 failed INSTANCE_UNAVAILABLE cause 1", "2 failed INSTANCE_UNAVAILABLE cause 1"),
+            it.toPlayers.take());
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "1, '1 in 2, 2 in 2'", "0, '1 in 1, 2 in 1'" })
+    void shouldTakeAPartyOutOfARoomOnlyWithTheEdition(final int edition, final String seats)
+    {
+        it.edition = edition;
+        it.party(1, 1, 2);
+        it.createRoom(1, true, "");
+        it.start(1);
+        it.accept(1, 1, 2);
+        it.forget();
+
+        it.request(1, new TravelWithPartyEncoder().wrapAndApplyHeader(it.buffer, 0, it.header)
+            .area(Keyword.of("town")).instanceId(0).putJoinData(new byte[0], 0, 0).limit());
+
+        assertEquals(edition == 0 ? List.of("1 refused ALREADY_SEATED") : List.of(), it.toPlayers.take());
+        if (edition != 0)
+        {
+            it.start(2);
+            it.handOver(1, 2);
+            it.accept(2, 1, 2);
+        }
+        it.expectSettled(seats);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = { "TRANSFER_DECLINED", "USER_DETACHED", "SEAT_DECLINED" })
     void shouldEndOnlyTheTicketThatSpoilsAMatch(final String code)
@@ -156,7 +194,11 @@ class FromAnAreaTest
         switch (code)
         {
             case "TRANSFER_DECLINED" -> it.reply(2, null);
-            case "USER_DETACHED" -> it.advance(Journeys.LEAVING_MAX_MS);
+            case "USER_DETACHED" ->
+            {
+                it.silent(2);
+                it.advance(Journeys.LEAVING_MAX_MS);
+            }
             default ->
             {
                 it.handOver(2);

@@ -171,6 +171,7 @@ class JourneysTest
         }
         else
         {
+            it.silent(3);
             it.advance(Journeys.LEAVING_MAX_MS);
         }
         it.accept(1, 1, 2);

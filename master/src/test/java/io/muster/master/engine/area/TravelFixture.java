@@ -8,6 +8,7 @@ import io.muster.codecs.CreatePartyEncoder;
 import io.muster.codecs.CreateRoomEncoder;
 import io.muster.codecs.DefineAreaEncoder;
 import io.muster.codecs.FollowPartyEncoder;
+import io.muster.codecs.HandOverWaitsEncoder;
 import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.InviteToPartyEncoder;
 import io.muster.codecs.Keyword;
@@ -298,6 +299,13 @@ final class TravelFixture
             .instanceId(instanceOf(userId)).userId(userId).eventSeq(-1).transferId(toGame.transferId)
             .isKept(state == null ? BooleanType.TRUE : BooleanType.FALSE).putState(bytes, 0, bytes.length)
             .encodedLength());
+    }
+
+    /** Lets the game report that a user has not acknowledged its last events. */
+    void silent(final int userId)
+    {
+        command(game, (into, at) -> new HandOverWaitsEncoder().wrapAndApplyHeader(into, at, header)
+            .instanceId(instanceOf(userId)).userId(userId).eventSeq(-1).transferId(toGame.transferId).encodedLength());
     }
 
     /** Places a match whose tickets have the join data t, and the event numbers of the present. */
