@@ -148,7 +148,7 @@ final class TravelGame implements Game
             refusalsDue.add(player.userId());
         }
         if (!isTown &&
-            (stage.random().nextInt(FATAL_ONE_IN) == 0 && rules.isRandom || player.userId() == rules.fatalUserId))
+            (stage.random().nextInt(FATAL_ONE_IN) == 0 && isRandom() || player.userId() == rules.fatalUserId))
         {
             throw new IllegalStateException("a simulated dungeon fails at a join");
         }
@@ -176,7 +176,7 @@ final class TravelGame implements Game
         if (isTown)
         {
             rules.orders.forEach(this::obey);
-            if (stage.random().nextInt(TRANSFERS_ONE_IN) == 0 && rules.isRandom)
+            if (stage.random().nextInt(TRANSFERS_ONE_IN) == 0 && isRandom())
             {
                 sendSome();
             }
@@ -238,7 +238,7 @@ final class TravelGame implements Game
             return;
         }
 
-        if (stage.matchId() == 0 && stage.random().nextInt(2) == 0 && rules.isRandom)
+        if (stage.matchId() == 0 && stage.random().nextInt(2) == 0 && isRandom())
         {
             send(seats, false, home);
             return;
@@ -247,6 +247,11 @@ final class TravelGame implements Game
         stage.result(new int[stage.seatsMax()]);
         IntStream.of(seats).forEach((seat) -> stage.transfer(seat, home));
         stage.end();
+    }
+
+    private boolean isRandom()
+    {
+        return rules.isRandomAt(key, stage.tick());
     }
 
     private IntStream freeToGo()
@@ -263,7 +268,7 @@ final class TravelGame implements Game
     public DirectBuffer handOver(final int seat, final Destination destination)
     {
         final long userId = stage.player(seat).userId();
-        if (stage.random().nextInt(KEEPS_ONE_IN) == 0 && rules.isRandom || isTown && userId == rules.keptUserId)
+        if (stage.random().nextInt(KEEPS_ONE_IN) == 0 && isRandom() || isTown && userId == rules.keptUserId)
         {
             return null;
         }

@@ -32,6 +32,9 @@ public final class TravelRules
     final Map<Long, List<Long>> awaited = new TreeMap<>();
     boolean isRandom;
 
+    /** By the key of an instance, the last tick in which its game has acted at random. */
+    private final Map<Long, Long> randomTicks = new TreeMap<>();
+
     /** A call of {@code transferRefused}. */
     public record Refusal(long userId, String code, long tick)
     {
@@ -61,5 +64,15 @@ public final class TravelRules
     public void sendParty(final long userId)
     {
         orders.add(new ScriptedTransfer(new Plan(List.of(userId), true, false, "")));
+    }
+
+    /** True if a game may act at random. A copy must repeat such a tick, even if the faults have ended meanwhile. */
+    boolean isRandomAt(final long key, final long tick)
+    {
+        if (isRandom)
+        {
+            randomTicks.merge(key, tick, Math::max);
+        }
+        return tick <= randomTicks.getOrDefault(key, -1L);
     }
 }
