@@ -144,6 +144,7 @@ final class FollowedSeats
 
             instance.isRunning = instances.get(instance.id, "state") == InstanceState.RUNNING.value();
             instance.followedSeats = instance.seats.length - (int)instances.get(instance.id, "seats-free");
+            instance.graceMs = 1_000 * instances.get(instance.id, "grace-seconds");
             instance.isUnlisted = rooms.get(instance.id, "unlisted") != 0;
             instance.endReason = rooms.get(instance.id, "phase") == 0 ? null : SeatReason.INSTANCE_ENDED;
         }

@@ -82,12 +82,12 @@ final class ModelDeadlines
     private void enforce(final ModelUser user)
     {
         final long awayMs = model.nowMs - user.detachedMs;
-        final long seatGraceMs = user.isSeated() && !user.isSpectator() ? user.instance.graceMs : 0;
+        final long seatGraceMs = user.instance != null && !user.isSpectator() ? user.instance.graceMs : 0;
         if (awayMs >= Math.max(seatGraceMs, model.settings.graceMs()))
         {
             users.remove(user);
         }
-        else if (seatGraceMs != 0 && awayMs >= seatGraceMs)
+        else if (seatGraceMs != 0 && awayMs >= seatGraceMs && user.isSeated() && model.followed == null)
         {
             final long instanceId = user.instance.id;
             users.vacate(user, SeatReason.USER_GONE);

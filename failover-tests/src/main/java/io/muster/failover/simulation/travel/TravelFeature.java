@@ -32,12 +32,15 @@ public final class TravelFeature implements SimulatedFeature
     private static final int LAYERS_MAX = 8;
     private static final int DEPLOY_MS_MAX = 4_000;
     private static final int UPGRADE_MS_MAX = 8_000;
+    private static final int OWN_GRACE_ONE_IN = 3;
+    private static final int OWN_GRACE_SECONDS = 2;
     private static final int SETTLE_MS = 20_000;
 
     public final TravelRules rules = new TravelRules();
 
     final GroupTravelsWhole invariant = new GroupTravelsWhole();
     SeededRandom random;
+    int graceSeconds;
 
     private final boolean usesStore;
     private boolean isUpgraded;
@@ -102,6 +105,7 @@ public final class TravelFeature implements SimulatedFeature
     {
         rules.isRandom = true;
         rules.dungeonTicks = 5 + random.below(20);
+        graceSeconds = rules.dungeonTicks % OWN_GRACE_ONE_IN == 0 ? OWN_GRACE_SECONDS : 0;
         defineAreas();
         if (isUpgraded)
         {

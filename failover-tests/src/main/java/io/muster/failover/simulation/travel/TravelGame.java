@@ -70,6 +70,12 @@ final class TravelGame implements Game
         }
 
         @Override
+        public int graceSeconds()
+        {
+            return feature.graceSeconds;
+        }
+
+        @Override
         public int seatsMin()
         {
             return 1;
