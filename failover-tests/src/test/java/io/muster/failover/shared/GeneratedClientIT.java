@@ -44,7 +44,7 @@ class GeneratedClientIT
             final String classPath = build(folder);
             StudioProject.in(folder).write("src/main/java/games/Shop.java", SERVICE);
             operator.run("deploy counter");
-            operator.run("bots --profile social --players 8 --readers 0 --seconds 10");
+            operator.run("bots --game arena --game connect-four --profile social --players 8 --readers 0 --seconds 10");
             final TestPlayer cody = cluster.players.login("cody");
             cody.player().create(Puppet.NAME, InstanceOptions.DEFAULT.parameters("throw no map".getBytes(UTF_8)));
             cluster.players.await(() -> !operator.awaitApi().get("/v1/crashes").path("items").isEmpty(), cody);
