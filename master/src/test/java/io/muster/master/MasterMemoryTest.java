@@ -36,7 +36,7 @@ class MasterMemoryTest
     /** The flag of the master.jvm that releases have installed, and that an upgrade does not overwrite. */
     private static final long INSTALLED_BYTES = 640L << 20;
     /** The flag that the upgrade notes ask for. */
-    private static final long UPGRADED_BYTES = 720L << 20;
+    private static final long UPGRADED_BYTES = 730L << 20;
     private static final long HEAP_BYTES = 512L << 20;
     /** The level of the releases that have installed that flag. */
     private static final int RELEASED_LEVEL = 4;
@@ -70,6 +70,14 @@ class MasterMemoryTest
         assertEquals(Optional.empty(), new MasterMemory(tables, INSTALLED_BYTES, HEAP_BYTES)
             .shortage(EngineSettings.DEFAULT, FeatureLevel.SURVIVAL));
         assertEquals(Optional.empty(), memory.shortage(EngineSettings.DEFAULT, FeatureLevel.NEWEST));
+    }
+
+    /** The host agent of {@code up} and the packages keep the flag of the release that has created the cluster. */
+    @Test
+    void shouldRunTheNewestLevelWithTheFlagThatTheLastReleaseGivesANewCluster()
+    {
+        assertEquals(Optional.empty(), new MasterMemory(tables, 1_664L << 20, HEAP_BYTES)
+            .shortage(EngineSettingsParser.ofNewCluster(), FeatureLevel.NEWEST));
     }
 
     @Test

@@ -78,7 +78,7 @@ class UpgradeFromReleaseIT
             if (commit.equals("25af58f2"))
             {
                 // The host agent of that release gives the masters 640 MiB, so this is the step of the upgrade notes.
-                operator.run("settings set master.usersMax 850000");
+                operator.run("settings set master.usersMax 800000");
             }
             final String end =
                 operator.run("upgrade finalize " + BuildVersion.NAME + " --confirm " + BuildVersion.NAME);

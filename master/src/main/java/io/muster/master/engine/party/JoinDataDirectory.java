@@ -1,8 +1,6 @@
 package io.muster.master.engine.party;
 
 import io.muster.codecs.Capability;
-import io.muster.codecs.ClusterSetting;
-import io.muster.codecs.PartyGroupEncoder;
 import io.muster.codecs.PartyJoinDataRecordDecoder;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.seat.SeatAssigner;
@@ -17,11 +15,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** The join data that members have set for the rooms of their parties. A record has the id of its user. */
 final class JoinDataDirectory
 {
-    /** Each member of a party has room for a record. */
+    /** Room for all members would take 300 MiB, which the JVM flags of a released cluster do not have. */
+    private static final int MEMBERS_MAX = 24_576;
+
     private static final TableDefinition JOIN_DATA = new TableDefinition(
         "join-data", PartyJoinDataRecordDecoder.TEMPLATE_ID, PartyJoinDataRecordDecoder.BLOCK_LENGTH)
-        .limit(ClusterSetting.PARTIES_MAX, PartyGroupEncoder.numInGroupMaxValue())
-        .times(MemberDirectory.MEAN_SIZE_MAX)
+        .limit(MEMBERS_MAX)
         .recordBytes(320)
         .firstLevel(Capability.GROUP_TRAVEL.level());
 
