@@ -4,6 +4,7 @@ import io.muster.codecs.AttachedEncoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ClosingEncoder;
 import io.muster.codecs.FoundEncoder;
+import io.muster.codecs.MatchFoundEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputEncoder;
 import io.muster.codecs.RefusalCode;
@@ -13,6 +14,8 @@ import io.muster.codecs.SeatGrantedEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.SessionHeartbeatEncoder;
 import io.muster.codecs.SessionNodesEncoder;
+import io.muster.codecs.TicketEndedEncoder;
+import io.muster.codecs.TransferFailedEncoder;
 import io.muster.codecs.UserDescribedEncoder;
 import io.muster.codecs.WelcomeEncoder;
 import io.muster.codecs.frame.MessageTrimmer;
@@ -128,6 +131,25 @@ final class FakeReplies
         event(user, new SeatClosedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .requestSeq(requestSeq).eventSeq(++user.eventSeq).instanceId(instanceId).reason(reason).text("")
             .encodedLength());
+    }
+
+    void matchFailed(final FakeUser user, final RefusalCode code)
+    {
+        event(user, new MatchFoundEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .eventSeq(++user.eventSeq).matchId(user.eventSeq).queue(0).region("").encodedLength());
+        seatClosed(user, 0, user.instance.instanceId, SeatReason.TRANSFERRED);
+        event(user, new TransferFailedEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .eventSeq(++user.eventSeq).userId(0).code(code).text("").encodedLength());
+        event(user, new SeatGrantedEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .requestSeq(0).eventSeq(++user.eventSeq).instanceId(user.instance.instanceId)
+            .gameType(user.instance.gameType).seat((short)user.seat).seatsMax((short)user.instance.users.length)
+            .code(0).keepsTicket(BooleanType.TRUE).encodedLength());
+    }
+
+    void ticketEnded(final FakeUser user, final RefusalCode code)
+    {
+        event(user, new TicketEndedEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .eventSeq(++user.eventSeq).ticketId(1).code(code).text("").encodedLength());
     }
 
     void found(final FakeConnection connection, final long queryId, final List<FakeInstance> instances)

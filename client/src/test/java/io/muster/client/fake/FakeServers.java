@@ -27,6 +27,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.SetStatusDecoder;
+import io.muster.codecs.SubmitTicketDecoder;
 import io.muster.codecs.UnwatchRoomsDecoder;
 import io.muster.codecs.WatchRoomsDecoder;
 import org.agrona.DirectBuffer;
@@ -153,6 +154,18 @@ public final class FakeServers implements AutoCloseable
         }
     }
 
+    /** Lets the match of a seated user fail on the way. The user returns to its seat, and keeps its ticket. */
+    public void failMatch(final FakeUser user, final RefusalCode code)
+    {
+        replies.matchFailed(user, code);
+    }
+
+    /** Ends the first ticket of a user. */
+    public void endTicket(final FakeUser user, final RefusalCode code)
+    {
+        replies.ticketEnded(user, code);
+    }
+
     /** Closes a user's connection with a reason. */
     public void close(final FakeUser user, final RefusalCode code)
     {
@@ -213,6 +226,10 @@ public final class FakeServers implements AutoCloseable
             case EventAckDecoder.TEMPLATE_ID ->
                 connection.user.onAck(new EventAckDecoder().wrapAndApplyHeader(frame, 0, header).eventSeq());
             case LoginAccountDecoder.TEMPLATE_ID -> world.onLogin(connection, frame);
+            case SubmitTicketDecoder.TEMPLATE_ID ->
+            {
+                // A ticket waits until the test ends it.
+            }
             default -> world.onCall(connection, templateId, frame);
         }
     }

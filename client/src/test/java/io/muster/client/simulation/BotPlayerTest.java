@@ -10,6 +10,7 @@ import io.muster.game.bot.BotSeat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -57,6 +58,26 @@ class BotPlayerTest
 
         assertTrue(verdict().matches(
             "the script has failed for 1 bots; bot-.*: a seat in tag was refused with CREATE_FORBIDDEN"), verdict());
+    }
+
+    @Test
+    void shouldKeepWaitingForATicketWhoseMatchesFailOnTheWay()
+    {
+        start(1, (bot) ->
+        {
+            bot.joinOrCreate("tag", new byte[0]);
+            bot.queue("duel", Map.of());
+            reached.complete(null);
+            bot.awaitSeat("duel");
+        });
+        await(reached::isDone);
+
+        servers.failMatch(servers.user(), RefusalCode.INSTANCE_UNAVAILABLE);
+        servers.failMatch(servers.user(), RefusalCode.INSTANCE_UNAVAILABLE);
+        servers.endTicket(servers.user(), RefusalCode.TICKET_TIMED_OUT);
+
+        assertTrue(verdict().contains("the ticket was refused with TICKET_TIMED_OUT"), verdict());
+        assertEquals(0, simulation.result().tickets().matched);
     }
 
     @Test

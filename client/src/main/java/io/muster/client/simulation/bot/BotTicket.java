@@ -59,9 +59,10 @@ final class BotTicket implements TicketListener
         link.observer.tickets().submitted++;
     }
 
+    /** After a match that has failed on the way, the seat is that in the area, and the ticket waits again. */
     void onSeatGranted()
     {
-        if (isOpen && isMatched)
+        if (isOpen && isMatched && !link.player.tickets().isOpen())
         {
             isOpen = false;
             link.observer.tickets().matched++;
