@@ -33,6 +33,8 @@ public record DrillVersion(Release release, GameShape shape)
     /** A node would take the classes of this package from its own class path. The other name has the same length. */
     private static final String SAMPLES = "io/muster/game/samples/";
     private static final String COPIES = "io/muster/game/release/";
+    /** A bundle with the edition sees none of the node's codecs, so it brings those of the samples. */
+    private static final Pattern USED = Pattern.compile("(" + SAMPLES + "|io/muster/codecs/samples/)[\\w$]+");
     private static final String SOURCE = """
         import io.muster.game.typed.*;
 
@@ -98,7 +100,7 @@ public record DrillVersion(Release release, GameShape shape)
             if (files.put(name.replace(SAMPLES, COPIES) + ".class",
                 code.replace(SAMPLES, COPIES).getBytes(ISO_8859_1)) == null)
             {
-                for (final Matcher used = Pattern.compile(SAMPLES + "[\\w$]+").matcher(code); used.find();)
+                for (final Matcher used = USED.matcher(code); used.find();)
                 {
                     copy(used.group(), files);
                 }
