@@ -247,7 +247,8 @@ class Player {
         this.#options.games = [tavern];
         this.#options.datagrams = this.#datagrams;
         this.#options.WebSocket = class extends WebSocket {
-            send = frame => whenAwake(() => super.send(frame));
+            // The node may have closed the socket during the sleep.
+            send = frame => whenAwake(() => this.readyState === WebSocket.OPEN && super.send(frame));
         };
         return this.#connect();
     }
