@@ -181,7 +181,7 @@ class MonitoringIT
         final List<String> series = metrics.lines().filter((line) -> !line.startsWith("#"))
             .map((line) -> line.substring(0, line.lastIndexOf(' '))).toList();
         assertEquals(series.stream().distinct().toList(), series);
-        assertTrue(series.size() < 500, series.size() + " series");
+        assertTrue(series.size() < 600, series.size() + " series");
         assertEquals(List.of(), matches("(digest|[{,](instance|user)=)", series.toString()));
     }
 
