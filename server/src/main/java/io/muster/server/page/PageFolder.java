@@ -3,20 +3,17 @@ package io.muster.server.page;
 import io.muster.node.text.StrayFiles;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** The files that browsers may read: those below one folder, without stray files. It blocks on the disk. */
-record PageFolder(Path root)
+record PageFolder(Path root) implements Page
 {
-    /**
-     * Returns the real path of the file or directory that a request names. The result is empty if there is none, if it
-     * is hidden, or if a link leads out of the folder.
-     *
-     * @param path of the request, decoded.
-     */
-    Optional<Path> find(final String path)
+    /** The result is also empty if the file is hidden, or if a link leads out of the folder. */
+    @Override
+    public Optional<PageFile> find(final String path)
     {
         try
         {
@@ -24,7 +21,8 @@ record PageFolder(Path root)
             final Path folder = root.toRealPath();
             final Path named = folder.getFileSystem().getPath(path.replaceFirst("^/+", ""));
             return isHidden(named) ? Optional.empty() : Optional.of(folder.resolve(named).toRealPath())
-                .filter((real) -> real.startsWith(folder) && !isHidden(folder.relativize(real)));
+                .filter((real) -> real.startsWith(folder) && !isHidden(folder.relativize(real)))
+                .filter(Files::isRegularFile).map((real) -> new PageFile(real, null));
         }
         catch (final IOException | InvalidPathException none)
         {

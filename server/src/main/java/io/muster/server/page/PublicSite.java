@@ -93,13 +93,12 @@ public final class PublicSite implements WebSite, AutoCloseable
             final String rawPath = request.uri().replaceFirst("(?s)\\?.*", "");
             // In a path, unlike in a query, a plus is no space.
             final String path = URLDecoder.decode(rawPath.replace("+", "%2B"), StandardCharsets.UTF_8);
-            final Path found = find(path.endsWith("/") ? path + INDEX : path)
-                .orElseThrow(() -> new NoSuchFileException(path));
-            if (Files.isRegularFile(found))
+            final Optional<PageFile> found = find(path.endsWith("/") ? path + INDEX : path);
+            if (found.isPresent())
             {
-                new FileReply(out, reader).send(request, found);
+                new FileReply(out, reader).send(request, found.get().file());
             }
-            else if (Files.isRegularFile(found.resolve(INDEX)) && !path.endsWith("/"))
+            else if (!path.endsWith("/") && find(path + "/" + INDEX).isPresent())
             {
                 out.apply(redirectOf(request.uri(), rawPath));
             }
@@ -121,15 +120,14 @@ public final class PublicSite implements WebSite, AutoCloseable
     }
 
     /** The page of the current version takes precedence over a folder that is served in place. */
-    private Optional<Path> find(final String path) throws IOException
+    private Optional<PageFile> find(final String path) throws IOException
     {
         final Matcher named = OF_VERSION.matcher(path);
-        if (named.matches())
-        {
-            return versions.of(Keyword.of(named.group(1))).flatMap((page) -> page.find(named.group(2)));
-        }
-        return (isFolderGiven ? folder : versions.of(versions.current()).or(() -> folder))
-            .flatMap((page) -> page.find(path));
+        final Optional<? extends Page> ofVersion = named.matches() ? versions.of(Keyword.of(named.group(1))) :
+            isFolderGiven ? Optional.empty() : versions.of(versions.current());
+        final Optional<? extends Page> page = named.matches() || ofVersion.isPresent() ? ofVersion : folder;
+        return page.isEmpty() ? Optional.empty() :
+            page.get().find((named.matches() ? named.group(2) : path).replaceFirst("^/+", ""));
     }
 
     /** The links of an index need the slash. The new address is relative, so that it cannot name another host. */

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,6 +68,12 @@ public final class VersionPages
             folders.put(version, unpack(version));
         }
         return Optional.ofNullable(folders.get(version)).filter((page) -> Files.isDirectory(page.root()));
+    }
+
+    /** Returns the earlier pages whose files browsers may still request, the newest first. */
+    List<Page> previous() throws IOException
+    {
+        return List.of();
     }
 
     private PageFolder unpack(final long version) throws IOException
