@@ -39,6 +39,7 @@ final class BackupPruneCommand implements Callable<Integer>
         final Path newest = folder.newest();
         return folder.locked(() ->
         {
+            folder.deletePartials();
             final BackupDamage damage = BackupDamage.find(newest);
             if (damage != null)
             {

@@ -130,6 +130,12 @@ public final class Settings
         return part;
     }
 
+    /** True if a setting has a value other than by its declared default. */
+    public boolean isGiven(final String name)
+    {
+        return config.hasPath(name);
+    }
+
     /** Rejects a setting if it is given. @param sentence names the reason. */
     public void rejectGiven(final String name, final String sentence)
     {

@@ -1,6 +1,7 @@
 package io.muster.replay.backup;
 
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.FileTrees;
 
@@ -15,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -43,6 +45,12 @@ public final class BackupFolder
     public List<Path> backups()
     {
         return list((name) -> !name.endsWith(PARTIAL));
+    }
+
+    /** Returns the backups that are being written or deleted, and those that interrupted runs have left. */
+    public List<Path> partials()
+    {
+        return list((name) -> name.endsWith(PARTIAL));
     }
 
     /** Returns the newest backup. @throws io.muster.node.error.CodedException NO_BACKUP. */
@@ -110,6 +118,24 @@ public final class BackupFolder
         throw ErrorCode.BACKUP_RUNNING.exception("another backup is running in " + dir.toAbsolutePath());
     }
 
+    /** Does the same, but returns false if another run has the lock. */
+    public boolean ifUnlocked(final FileWork<?> work)
+    {
+        try
+        {
+            locked(work);
+            return true;
+        }
+        catch (final CodedException ex)
+        {
+            if (ex.error() != ErrorCode.BACKUP_RUNNING)
+            {
+                throw ex;
+            }
+            return false;
+        }
+    }
+
     private static boolean isLocked(final FileChannel channel) throws IOException
     {
         try
@@ -123,11 +149,17 @@ public final class BackupFolder
         }
     }
 
+    /** Deletes what interrupted runs have left. Lock the folder first. */
+    public void deletePartials()
+    {
+        partials().forEach(FileTrees::delete);
+    }
+
     /** Deletes what interrupted runs have left, and creates the directory of a new backup. Lock the folder first. */
     Path begin()
     {
-        list((name) -> name.endsWith(PARTIAL)).forEach(FileTrees::delete);
-        final String time = NAME.format(Instant.now());
+        deletePartials();
+        final String time = nextTime();
         String name = time;
         for (int i = 1; Files.exists(dir.resolve(name)); i++)
         {
@@ -140,6 +172,22 @@ public final class BackupFolder
         catch (final IOException ex)
         {
             throw unwritable(ex);
+        }
+    }
+
+    /** After the clock was set back, the new backup must still be the last by name, or it would be pruned first. */
+    private String nextTime()
+    {
+        final String now = NAME.format(Instant.now());
+        final String newest = backups().stream().map((backup) -> backup.getFileName().toString().replaceAll("Z.+", "Z"))
+            .reduce(now, (latest, name) -> name.compareTo(latest) > 0 ? name : latest);
+        try
+        {
+            return newest.equals(now) ? now : NAME.format(Instant.from(NAME.parse(newest)).plusSeconds(1));
+        }
+        catch (final DateTimeParseException renamed)
+        {
+            return now;
         }
     }
 

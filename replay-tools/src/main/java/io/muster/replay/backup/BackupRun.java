@@ -86,6 +86,7 @@ public final class BackupRun
         return folder.locked(() ->
         {
             final MasterPage source = source();
+            folder.deletePartials();
             requireSpace(source);
             final Path partial = folder.begin();
             try
@@ -129,9 +130,7 @@ public final class BackupRun
 
     private void requireSpace(final MasterPage source) throws IOException
     {
-        final long log = source.commitPosition() - Math.max(source.snapshotPosition(), 0);
-        final long needed = source.number("snapshot_bytes") + log + (store == null ? 0 : store.bytes()) +
-            ratings.bytes() + RESERVE_BYTES;
+        final long needed = copiedBytes(List.of(source), store, ratings) + RESERVE_BYTES;
         final long free = Files.getFileStore(folder.dir()).getUsableSpace();
         if (free < needed)
         {
@@ -139,6 +138,20 @@ public final class BackupRun
                 "the backup needs %,d MiB, and %s has %,d MiB", needed >> 20, folder.dir().toAbsolutePath(),
                 free >> 20));
         }
+    }
+
+    /**
+     * Returns the size of the copies of the log, the store and the ratings. Opens none of their files.
+     *
+     * @param sources the masters that may be copied.
+     * @param store   null for a backup of the masters only.
+     */
+    public static long copiedBytes(final List<MasterPage> sources, final StoreFiles store, final RatingFiles ratings)
+        throws IOException
+    {
+        return sources.stream().mapToLong((source) ->
+            source.number("snapshot_bytes") + source.commitPosition() - Math.max(source.snapshotPosition(), 0))
+            .max().orElse(0) + (store == null ? 0 : store.bytes()) + ratings.bytes();
     }
 
     private void copy(final MasterPage source, final Path partial) throws IOException
