@@ -1,5 +1,6 @@
 package io.muster.admin;
 
+import io.muster.node.alert.NodeAlerts;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.process.Node;
 import io.muster.node.settings.Settings;
@@ -14,12 +15,17 @@ public final class AdminNode implements Node
 {
     private final AdminSettings settings;
     private final PrintStream auditOut;
+    private final NodeAlerts alerts;
 
     private AdminServer server;
 
-    /** @param auditOut receives the lines of the audit. */
-    public AdminNode(final Settings settings, final PrintStream auditOut)
+    /**
+     * @param auditOut receives the lines of the audit.
+     * @param alerts   of the server.
+     */
+    public AdminNode(final Settings settings, final PrintStream auditOut, final NodeAlerts alerts)
     {
+        this.alerts = alerts;
         this.settings = AdminSettings.of(settings);
         this.auditOut = auditOut;
     }

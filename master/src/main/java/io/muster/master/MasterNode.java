@@ -20,6 +20,7 @@ import io.muster.master.version.VersionFolder;
 import io.muster.master.version.VersionKeeper;
 import io.muster.node.BuildVersion;
 import io.muster.node.NodeResources;
+import io.muster.node.alert.NodeAlerts;
 import io.muster.node.disk.OpenFileWatch;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.OpenFileLimit;
@@ -58,6 +59,7 @@ public final class MasterNode implements Node
 
     private final MasterSettings settings;
     private final VersionFolder versionFolder;
+    private final NodeAlerts alerts;
     private final Counters counters = new Counters();
     private final NodeResources resources = new NodeResources();
     private MasterProbes probes;
@@ -65,6 +67,13 @@ public final class MasterNode implements Node
 
     public MasterNode(final Settings settings)
     {
+        this(settings, new NodeAlerts());
+    }
+
+    /** @param alerts appear on the status page. A server reports those of its own tasks here. */
+    public MasterNode(final Settings settings, final NodeAlerts alerts)
+    {
+        this.alerts = alerts;
         this.settings = new MasterSettings(settings);
         versionFolder = new VersionFolder(this.settings.dir, this.settings.node.diskBytesMin);
     }
@@ -119,6 +128,8 @@ public final class MasterNode implements Node
         masterCounters.hasLog.setRelease(startup.hadLog() ? 1 : 0);
         final PurgeAgent purge = purgeOf(replica, masterCounters.snapshots.unfinished);
         probes = new MasterProbes(settings, masterCounters, replica);
+        alerts.watchDisk(settings.dir, Math.max(settings.node.diskBytesMin, 2 * settings.disk.lowBytes()));
+        alerts.describeDisk(settings.dir);
         addCommands(resources.add(new StatusPage(settings.status, counters, replica::isInService)), masterCounters)
             .settings(() -> EngineSettingsParser.describe(settings.node.all, masterCounters.settings.get()))
             .command("/snapshot", new SnapshotRequests(settings.aeronDir, masterCounters.snapshots.unfinished)::begin)
@@ -129,7 +140,7 @@ public final class MasterNode implements Node
             .problem(replica.repeatedErrors()::problem)
             .queries(operatorQueries::execute).probes(probes).replicaCounters(MasterCounters.FOR_PEERS)
             .node(new NodeMetrics("master", settings.member.memberId(), settings.aeronDir, replica::threadWatch))
-            .metrics(replica::writeTo).start();
+            .metrics(replica::writeTo).alerts(alerts).start();
         final MasterService service = new MasterService(settings, masterCounters, probes.onRecovered(startup.recover()),
             operatorQueries, replica.elections(), MasterNode::warn, onFailure);
         operatorQueries.onQuery(replica::wake);

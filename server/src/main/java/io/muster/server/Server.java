@@ -5,6 +5,7 @@ import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
 import io.muster.match.MatchNode;
 import io.muster.node.NodeResources;
+import io.muster.node.alert.NodeAlerts;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.link.NodeRegistration;
@@ -59,6 +60,7 @@ public final class Server implements Node
     private final NodeResources resources = new NodeResources();
     private final SharedThreads threads = new SharedThreads(true);
     private final List<StartingNode> nodes = new ArrayList<>();
+    private final NodeAlerts alerts = new NodeAlerts();
     private final Project project;
     private final ServedProject served;
     private final ServerSettings settings;
@@ -91,7 +93,7 @@ public final class Server implements Node
         plan = settings.plan;
         masterSettings = settings.of(ProcessKind.MASTER);
         adminSettings = settings.ofAdmin();
-        master = new MasterNode(masterSettings);
+        master = new MasterNode(masterSettings, alerts);
         world = new WorldNode(settings.of(ProcessKind.WORLD), threads);
         match = new MatchNode(settings.of(ProcessKind.MATCH), threads);
         site = new PublicSite(settings.ofServer(), project.page(),
@@ -99,7 +101,7 @@ public final class Server implements Node
             world::readApi);
         session = new SessionNode(settings.of(ProcessKind.SESSION), threads, site);
         new GameNode(settings.ofGameWithoutJars()).close();
-        admin = new AdminNode(adminSettings, options.auditOut());
+        admin = new AdminNode(adminSettings, options.auditOut(), alerts);
         backups = new BackupSchedule(settings.ofServer(), plan.data(), Path.of(admin.backupDir()), options.launcher());
         directory = new ServerDirectory(plan);
         given.require(session.gatewaySettings().webSocketPort != 0 && admin.port() != 0,

@@ -3,6 +3,7 @@ package io.muster.session;
 import io.aeron.Aeron;
 import io.muster.codecs.NodeKind;
 import io.muster.node.NodeResources;
+import io.muster.node.alert.NodeAlerts;
 import io.muster.node.capture.Capture;
 import io.muster.node.capture.CaptureSettings;
 import io.muster.node.capture.CaptureThread;
@@ -53,6 +54,8 @@ public final class SessionNode implements Node
     private final WebSite siteOrNull;
     private final Counters counters = new Counters();
     private final NodeResources resources = new NodeResources();
+    private final NodeAlerts alerts = new NodeAlerts();
+    private boolean expectsRenewals;
     private Capture capture;
     private volatile PublicFiles versions;
 
@@ -98,7 +101,10 @@ public final class SessionNode implements Node
         final NodeThreads threads = threadSource.open(node, counters, resources, onFailure);
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
-        final CertificateWatcher<SslContext> certificate = session.gateway.certificate(SessionNode::warn);
+        final CertificateWatcher<SslContext> certificate =
+            session.gateway.certificate(SessionNode::warn, expectsRenewals);
+        certificate.reportTo(alerts);
+        alerts.watchFact("certificate", certificate::validity);
         final LocalPeers local = threadSource.localPeers();
         local.setSessionNodeId(node.nodeId);
         final Gateway gateway = startGateway(certificate, threads, local.pace, onFailure);
@@ -119,7 +125,7 @@ public final class SessionNode implements Node
         versions = agent.features().versions;
         versions.fetchFrom(resources.add(new PublicFileSource(
             new VersionTransfer(link.members.all(), node.status.tokenFile()), SessionNode::warn))::fetch);
-        resources.add(statusPage(agent, threads)).metrics(certificate::writeTo).start();
+        resources.add(statusPage(agent, threads)).metrics(certificate::writeTo).alerts(alerts).start();
         resources.add(threads.run(agent));
         resources.add(threads.restWhile(agent::isVacant));
         // Closed first, so that no player connects while the agent notifies the connected ones that the node stops.
@@ -153,6 +159,12 @@ public final class SessionNode implements Node
     private static void warn(final String sentence)
     {
         System.err.println("muster: " + sentence);
+    }
+
+    /** Declares that this process renews the certificate, which may then be short-lived. Call it before the start. */
+    public void expectRenewals()
+    {
+        expectsRenewals = true;
     }
 
     /** Returns the settings of the ports for players. */

@@ -1,6 +1,7 @@
 package io.muster.node.status;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.muster.node.alert.NodeAlerts;
 import io.muster.node.metrics.CounterNames;
 import io.muster.node.metrics.MetricsText;
 import io.muster.node.metrics.NodeMetrics;
@@ -56,6 +57,7 @@ public final class StatusPage implements AutoCloseable
     private List<String> replicaCounters = List.of();
     private Consumer<Map<String, Object>> furtherStatus = (status) -> {};
     private CounterNames names = new CounterNames("node");
+    private NodeAlerts alerts = new NodeAlerts();
     private Probes probes;
     private HttpPageServer pages;
 
@@ -166,6 +168,13 @@ public final class StatusPage implements AutoCloseable
         return metrics(node::writeTo);
     }
 
+    /** Adds the alerts and facts of the node. Call this before {@link #start}. */
+    public StatusPage alerts(final NodeAlerts reported)
+    {
+        alerts = reported;
+        return this;
+    }
+
     /** Binds the port and accepts requests. */
     public StatusPage start()
     {
@@ -260,6 +269,7 @@ public final class StatusPage implements AutoCloseable
             status.put(entry.name(), entry.counter().get());
         }
         furtherStatus.accept(status);
+        alerts.addTo(status);
         return JSON.writeValueAsString(status) + "\n";
     }
 
@@ -280,6 +290,7 @@ public final class StatusPage implements AutoCloseable
             text.metric("muster_ready", "1 while /readyz is 200").add(probes.readinessProblem() == null ? 1 : 0);
         }
         furtherMetrics.accept(text);
+        alerts.writeTo(text);
         if (hasFormerNames)
         {
             counters.entries()

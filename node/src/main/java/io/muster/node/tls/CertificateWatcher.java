@@ -1,5 +1,7 @@
 package io.muster.node.tls;
 
+import io.muster.node.alert.AlertKind;
+import io.muster.node.alert.NodeAlerts;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.metrics.MetricsText;
@@ -48,11 +50,12 @@ public final class CertificateWatcher<C> implements AutoCloseable
     private final Path keyFile;
     private final ContextFactory<C> factory;
     private final Consumer<String> warnings;
+    private final boolean isRenewedHere;
     private ScheduledExecutorService thread;
     private Contents seen;
     private Contents checked;
     private String lastWarning = "";
-    private List<X509Certificate> chain;
+    private volatile List<X509Certificate> chain;
     private List<String> dateWarnings = List.of();
     private Instant nextDateWarning = Instant.MIN;
     private volatile C context;
@@ -64,6 +67,7 @@ public final class CertificateWatcher<C> implements AutoCloseable
         keyFile = null;
         factory = null;
         warnings = null;
+        isRenewedHere = false;
     }
 
     /**
@@ -75,6 +79,18 @@ public final class CertificateWatcher<C> implements AutoCloseable
     public CertificateWatcher(
         final Path certFile, final Path keyFile, final ContextFactory<C> factory, final Consumer<String> warnings)
     {
+        this(certFile, keyFile, factory, warnings, false);
+    }
+
+    /** @param isRenewedHere true if this process renews the files. A short life is then no reason for a warning. */
+    public CertificateWatcher(
+        final Path certFile,
+        final Path keyFile,
+        final ContextFactory<C> factory,
+        final Consumer<String> warnings,
+        final boolean isRenewedHere)
+    {
+        this.isRenewedHere = isRenewedHere;
         this.certFile = certFile;
         this.keyFile = keyFile;
         this.factory = factory;
@@ -126,6 +142,22 @@ public final class CertificateWatcher<C> implements AutoCloseable
         return context;
     }
 
+    /** Raises the alert about the dates of the certificate in use, whenever these call for it. */
+    public void reportTo(final NodeAlerts alerts)
+    {
+        if (isEnabled())
+        {
+            alerts.watch(AlertKind.CERTIFICATE,
+                () -> CertificateDates.warningOf(certFile, chain.get(0), Instant.now(), isRenewedHere).orElse(null));
+        }
+    }
+
+    /** Returns the end of the certificate in use as a fact, or null without TLS. Any thread may call this method. */
+    public String validity()
+    {
+        return isEnabled() ? "valid until " + NodeAlerts.timeOf(Instant.ofEpochSecond(expiryS)) : null;
+    }
+
     /** Adds the expiry of the certificate in use. Any thread may call this method. */
     public void writeTo(final MetricsText text)
     {
@@ -169,7 +201,8 @@ public final class CertificateWatcher<C> implements AutoCloseable
     void checkDates(final Instant now)
     {
         final List<String> due =
-            chain.stream().flatMap((it) -> CertificateDates.warningOf(certFile, it, now).stream()).toList();
+            chain.stream().flatMap((it) -> CertificateDates.warningOf(certFile, it, now, isRenewedHere).stream())
+            .toList();
         if (!due.equals(dateWarnings) || now.isAfter(nextDateWarning))
         {
             due.forEach(warnings);

@@ -71,7 +71,8 @@ public final class PemFile
             trusted.load(null, null);
             final List<X509Certificate> all = read(file).certificates();
             final List<String> warnings =
-                all.stream().flatMap((it) -> CertificateDates.warningOf(file, it, Instant.now()).stream()).toList();
+                all.stream().flatMap((it) -> CertificateDates.warningOf(file, it, Instant.now(), false).stream())
+                .toList();
             // A bundle of authorities often has some that have expired, and that no server uses.
             if (warnings.size() == all.size())
             {

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class CertificateDatesTest
 {
@@ -33,6 +35,17 @@ class CertificateDatesTest
             "expires soon, at 2020-04")
             .map((it) -> "M0933 " + file + ": the certificate of CN=muster " + it + "-01T00:00:00Z").toList(),
             warnings);
+    }
+
+    @Test
+    void shouldAcceptAShortLifeOnlyIfThisProcessRenewsTheCertificate() throws Exception
+    {
+        final X509Certificate brief = SelfSignedCertificate.create(at("02-01T00"), at("02-09T00")).certificate();
+        final Path file = Path.of("cert.pem");
+
+        assertTrue(CertificateDates.warningOf(file, brief, at("02-02T00"), false).isPresent());
+        assertTrue(CertificateDates.warningOf(file, brief, at("02-06T23"), true).isEmpty());
+        assertTrue(CertificateDates.warningOf(file, brief, at("02-07T01"), true).isPresent());
     }
 
     private static Instant at(final String hour)

@@ -110,8 +110,15 @@ public final class GatewaySettings
      */
     public CertificateWatcher<SslContext> certificate(final Consumer<String> warnings)
     {
+        return certificate(warnings, false);
+    }
+
+    /** @param isRenewedHere true if this process renews the files. */
+    public CertificateWatcher<SslContext> certificate(final Consumer<String> warnings, final boolean isRenewedHere)
+    {
         return tlsCertFile == null ? CertificateWatcher.disabled() :
-            new CertificateWatcher<>(tlsCertFile, tlsKeyFile, TlsContextFactory::context, warnings).start((any) -> {});
+            new CertificateWatcher<>(tlsCertFile, tlsKeyFile, TlsContextFactory::context, warnings, isRenewedHere)
+            .start((any) -> {});
     }
 
     /** Returns the address that players receive. @param boundTcpPort the port that was opened, as is the next. */
