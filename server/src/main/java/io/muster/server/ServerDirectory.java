@@ -6,6 +6,7 @@ import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.operations.local.BackgroundCluster;
+import io.muster.operations.local.HostsFile;
 import io.muster.operations.local.ServerPlan;
 import org.agrona.CloseHelper;
 
@@ -89,6 +90,21 @@ final class ServerDirectory implements AutoCloseable
         return featureLevel == 0;
     }
 
+    /**
+     * True if the server began with 0.5 or later, or begins now. An earlier server keeps the defaults of its release.
+     * The mark lies among the secrets, so it outlasts a restore and moves with them.
+     */
+    static boolean hasNewDefaults(final ServerPlan plan)
+    {
+        return Files.exists(defaultsMark(plan)) ||
+            !Files.exists(ServerPlan.lockFile(plan.data())) && !Files.exists(HostsFile.in(plan.data()));
+    }
+
+    private static Path defaultsMark(final ServerPlan plan)
+    {
+        return plan.statusTokenFile().resolveSibling("new-defaults");
+    }
+
     /** Creates the directory, which only its owner may read, and locks it. */
     void open() throws IOException
     {
@@ -97,6 +113,11 @@ final class ServerDirectory implements AutoCloseable
             DurableFiles.createDirectories(plan.data().getParent());
             DurableFiles.createDirectories(
                 plan.data(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+        if (hasNewDefaults(plan) && !Files.exists(defaultsMark(plan)))
+        {
+            DurableFiles.createDirectories(defaultsMark(plan).getParent());
+            DurableFiles.write(defaultsMark(plan), "This server has the defaults of Muster 0.5.\n");
         }
         if (lock == null)
         {

@@ -47,6 +47,9 @@ final class ServerSettings
         Map.entry("capture.max", "512m"),
         Map.entry("node.threads", "compact"),
         Map.entry("readApi.host", "127.0.0.1"));
+    /** These flags are on for a new server. A server of an earlier release keeps its files as they were. */
+    private static final List<String> ON_IF_NEW =
+        List.of("server.compressBackups", "server.makeRoom", "capture.compress");
     /** The server itself reads these. Its nodes get the values of the plan. */
     private static final Set<String> OF_SERVER =
         Set.of("master.members", "master.memberId", "node.statusHost", "node.statusPort");
@@ -89,6 +92,10 @@ final class ServerSettings
         // Once a start has deployed the project, its queues come and go only with versions.
         options.project().queues().filter((queues) -> !Files.exists(deployments()))
             .ifPresent((queues) -> defaults.put("match.queueDir", queues));
+        if (ServerDirectory.hasNewDefaults(plan))
+        {
+            ON_IF_NEW.forEach((flag) -> defaults.put(flag, "true"));
+        }
         defaults.putAll(options.defaults());
     }
 

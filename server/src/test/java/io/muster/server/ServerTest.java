@@ -6,6 +6,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.SettingDescription;
 import io.muster.node.settings.Settings;
 import io.muster.operations.local.PortBlock;
+import io.muster.operations.local.ServerPlan;
 import io.muster.server.project.Project;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -128,6 +130,24 @@ class ServerTest
         {
             assertTrue(expectRefusal(ErrorCode.PORT_IN_USE).contains(String.valueOf(taken.getLocalPort())));
         }
+    }
+
+    @Test
+    void shouldGiveNewDefaultsOnlyToAServerThatThisReleaseHasCreated() throws IOException
+    {
+        final ServerPlan plan = new ServerPlan(data, "0=127.0.0.1:" + ports.port(0), 0);
+        try (ServerDirectory directory = new ServerDirectory(plan))
+        {
+            directory.open();
+        }
+        assertTrue(ServerDirectory.hasNewDefaults(plan));
+
+        Files.delete(data.resolve("conf/new-defaults"));
+        try (ServerDirectory ofEarlierRelease = new ServerDirectory(plan))
+        {
+            ofEarlierRelease.open();
+        }
+        assertFalse(ServerDirectory.hasNewDefaults(plan));
     }
 
     private void stamp(final String text) throws IOException
