@@ -90,7 +90,9 @@ final class MarkFiles
 
     private void refuseIfAlive(final File file, final long pid, final long writtenMs)
     {
-        if (clock.time() - writtenMs < FRESH_MS && ProcessIds.wasRunning(pid, writtenMs))
+        // After a step of the clock a mark has a wrong age, and may be from the future.
+        if (Math.abs(clock.time() - writtenMs) < FRESH_MS && ProcessIds.wasRunning(pid, writtenMs) ||
+            ProcessIds.hasMapped(pid, file.toPath()))
         {
             throw new CodedException(
                 ErrorCode.DIRECTORY_IN_USE, file.getParent() + " is in use by the running process " + pid);

@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class StopReport
 {
     private static final String FILE = "last-stop.txt";
+    private static final long FILE_CLOCK_ERROR_MS = 2_000;
 
     private final List<String> sentences = new CopyOnWriteArrayList<>();
     private final Path spoolDir;
@@ -52,13 +53,15 @@ public final class StopReport
         }
     }
 
-    /** Returns the sentences of a stop since an epoch time, or none. */
+    /** Returns the sentences of a stop since an epoch time, or none. A file from the future is an old one. */
     public List<String> readSince(final long epochMs)
     {
         final Path file = spoolDir.resolve(FILE);
         try
         {
-            return Files.getLastModifiedTime(file).toMillis() < epochMs ? List.of() : Files.readAllLines(file);
+            final long writtenMs = Files.getLastModifiedTime(file).toMillis();
+            return writtenMs < epochMs || writtenMs > System.currentTimeMillis() + FILE_CLOCK_ERROR_MS ?
+                List.of() : Files.readAllLines(file);
         }
         catch (final IOException ex)
         {

@@ -20,7 +20,8 @@ import java.util.concurrent.locks.LockSupport;
  * <p>
  * The directory is in use if its heartbeat still advances. This is also true for a process in another container that
  * shares the directory, whose id means nothing here. It is also in use if the process that wrote the last heartbeat
- * runs, because that one may be suspended.
+ * runs, because that one may be suspended. After a step of the clock a heartbeat has a wrong age, so a process that has
+ * mapped the driver's file counts whatever its heartbeat is.
  */
 public final class DriverDirectory
 {
@@ -56,8 +57,8 @@ public final class DriverDirectory
             final UnsafeBuffer metaData = CncFileDescriptor.createMetaDataBuffer(cnc);
             final long pid = CncFileDescriptor.pid(metaData);
             final boolean isInUse = isReady(metaData) ? isInUse(toDriver(cnc, metaData), pid) :
-                isRecent(file.lastModified()) && ProcessIds.wasRunning(pid, file.lastModified());
-            if (isInUse)
+                wroteJustNow(pid, file.lastModified());
+            if (isInUse || ProcessIds.hasMapped(pid, file.toPath()))
             {
                 throw new CodedException(
                     ErrorCode.DIRECTORY_IN_USE, "the process " + pid + " uses the directory " + directory);
@@ -72,7 +73,13 @@ public final class DriverDirectory
     private boolean isInUse(final ManyToOneRingBuffer toDriver, final long pid)
     {
         final long heartbeatMs = toDriver.consumerHeartbeatTime();
-        return isRecent(heartbeatMs) && (advances(toDriver, heartbeatMs) || ProcessIds.wasRunning(pid, heartbeatMs));
+        return isRecent(heartbeatMs) && (advances(toDriver, heartbeatMs) || wroteJustNow(pid, heartbeatMs));
+    }
+
+    /** Every running process has begun before a time in the future, so such a time proves nothing. */
+    private boolean wroteJustNow(final long pid, final long writtenMs)
+    {
+        return Math.abs(clock.time() - writtenMs) < HEARTBEAT_MAX_MS && ProcessIds.wasRunning(pid, writtenMs);
     }
 
     private boolean isRecent(final long writtenMs)
@@ -136,7 +143,9 @@ public final class DriverDirectory
         {
             final UnsafeBuffer metaData = CncFileDescriptor.createMetaDataBuffer(cnc);
             final long heartbeatMs = isReady(metaData) ? toDriver(cnc, metaData).consumerHeartbeatTime() : 0;
-            return !isRecent(heartbeatMs) && !ProcessIds.wasRunning(CncFileDescriptor.pid(metaData), heartbeatMs);
+            final long pid = CncFileDescriptor.pid(metaData);
+            return !isRecent(heartbeatMs) && !ProcessIds.wasRunning(pid, heartbeatMs) &&
+                !ProcessIds.hasMapped(pid, file.toPath());
         }
         finally
         {

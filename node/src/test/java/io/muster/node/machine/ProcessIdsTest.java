@@ -2,8 +2,11 @@ package io.muster.node.machine;
 
 import io.muster.node.Await;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import java.io.IOException;
+import java.nio.file.Path;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -52,6 +55,26 @@ class ProcessIdsTest
         finally
         {
             parent.destroyForcibly();
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldKnowTheStartAndTheMappedFilesOfAnotherProcess() throws IOException
+    {
+        final Process process = new ProcessBuilder("/bin/sh", "-c", "echo; read line").start();
+        try
+        {
+            process.inputReader().readLine();
+
+            assertEquals(process.info().startInstant().orElseThrow().toEpochMilli(),
+                ProcessIds.startMs(process.toHandle()), 1_000);
+            assertTrue(ProcessIds.hasMapped(process.pid(), Path.of("/bin/sh")));
+            assertFalse(ProcessIds.hasMapped(process.pid(), Path.of(System.getProperty("java.home"), "bin", "java")));
+        }
+        finally
+        {
+            process.destroyForcibly();
         }
     }
 }

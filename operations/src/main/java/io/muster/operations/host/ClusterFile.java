@@ -101,6 +101,11 @@ public record ClusterFile(
             return new ProcessEntry(name, pid, beganMs, restarts, restartedMs, lastError, build, true);
         }
 
+        ProcessEntry withBeganMs(final long epochMs)
+        {
+            return new ProcessEntry(name, pid, epochMs, restarts, restartedMs, lastError, build, isStopped);
+        }
+
         /** Returns the process if it runs. */
         public Optional<ProcessHandle> process()
         {
@@ -147,8 +152,8 @@ public record ClusterFile(
     {
         try
         {
-            return exists(data) ?
-                Optional.of(JSON.readValue(data.resolve(NAME).toFile(), ClusterFile.class)) : Optional.empty();
+            return !exists(data) ? Optional.empty() : Optional.of(
+                JSON.readValue(data.resolve(NAME).toFile(), ClusterFile.class).corrected(ProcessIdentities.read(data)));
         }
         catch (final IOException ex)
         {
@@ -156,11 +161,18 @@ public record ClusterFile(
         }
     }
 
+    private ClusterFile corrected(final ProcessIdentities identities)
+    {
+        return new ClusterFile(logs, firstPort, supervisor == null ? null : identities.corrected(supervisor),
+            nodes.stream().map(identities::corrected).toList(), server);
+    }
+
     /** Replaces the file as a whole, since other processes may read it at the same time. */
     public void write(final Path data)
     {
         try
         {
+            ProcessIdentities.write(data, Stream.concat(Stream.ofNullable(supervisor), nodes.stream()));
             DurableFiles.write(data.resolve(NAME), WRITER.writeValueAsBytes(this));
         }
         catch (final IOException ex)
@@ -198,6 +210,7 @@ public record ClusterFile(
                     DurableFiles.delete(data.resolve(NAME));
                 }
             }
+            DurableFiles.delete(ProcessIdentities.fileIn(data));
         }
         catch (final IOException ex)
         {

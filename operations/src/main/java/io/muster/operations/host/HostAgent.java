@@ -7,6 +7,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
 import io.muster.node.machine.OpenFileLimit;
+import io.muster.node.machine.ProcessIds;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpPageServer;
 import io.muster.node.status.HttpPageServer.PageReply;
@@ -224,7 +225,8 @@ public final class HostAgent
             .put("name", process.entry().name())
             .put("state", process.phase().name().toLowerCase(Locale.ROOT))
             .put("pid", process.entry().pid())
-            .put("ageMs", System.currentTimeMillis() - process.entry().beganMs())
+            .put("ageMs", System.currentTimeMillis() -
+                process.entry().process().map(ProcessIds::startMs).orElse(process.entry().beganMs()))
             .put("build", process.entry().build() == null ? HostRequest.DEFAULT_BUILD : process.entry().build())
             .put("restarts", process.entry().restarts())
             .put("lastError", ProcessFiles.lastError(settings.log(process.entry().name()))));

@@ -1,11 +1,11 @@
 package io.muster.operations.operate.node;
 
+import io.muster.node.machine.ProcessIds;
 import io.muster.operations.local.FrontProcess;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.ProcessKind;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -54,8 +54,7 @@ public interface NodeControl
     /** Returns the epoch time at which the process of a node has started, or 0 if it does not run. */
     default long startedMs(final LocalNode node)
     {
-        return node.process().filter((process) -> node.isAlive()).flatMap((process) -> process.info().startInstant())
-            .map(Instant::toEpochMilli).orElse(0L);
+        return node.process().filter((process) -> node.isAlive()).map(ProcessIds::startMs).orElse(0L);
     }
 
     /** Returns the name of the build of a node's process. */
