@@ -76,6 +76,12 @@ public final class MailSettings
             parts.group(4) != null ? Integer.parseInt(parts.group(4)) : beginsWithTls ? 465 : 587);
     }
 
+    /** True if mail is sent or printed. */
+    public boolean isOn()
+    {
+        return !url.isEmpty();
+    }
+
     /** Reads the text of the mail that verifies an address. */
     public MailText verification()
     {

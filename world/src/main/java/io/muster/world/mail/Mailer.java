@@ -2,6 +2,8 @@ package io.muster.world.mail;
 
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.Counters;
+import jakarta.mail.internet.MimeMessage;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -50,6 +52,24 @@ public final class Mailer implements AutoCloseable
     private int takenInHour;
     private long quietUntilMs;
 
+    /** A mail and its attempts, of which one runs at a time. */
+    private static final class Mail
+    {
+        final String address;
+        final MailText text;
+        final long expiresMs;
+        MimeMessage message;
+        long pauseMs = FIRST_PAUSE_MS;
+        boolean mayHaveArrived;
+
+        Mail(final String address, final MailText text, final long expiresMs)
+        {
+            this.address = address;
+            this.text = text;
+            this.expiresMs = expiresMs;
+        }
+    }
+
     /** @throws io.muster.node.error.CodedException if a file of the settings cannot be used. */
     public Mailer(
         final MailSettings settings, final EpochClock clock, final Counters counters, final Consumer<String> lines)
@@ -83,7 +103,7 @@ public final class Mailer implements AutoCloseable
 
     public boolean isOn()
     {
-        return !settings.url.isEmpty();
+        return settings.isOn();
     }
 
     /** Counts a mail that is about to be sent. @return false if the node has reached one of its limits. */
@@ -109,15 +129,17 @@ public final class Mailer implements AutoCloseable
         }
         else
         {
-            threads.execute(() -> attempt(address, text, expiresMs, FIRST_PAUSE_MS));
+            threads.execute(() -> attempt(new Mail(address, text, expiresMs)));
         }
     }
 
-    private void attempt(final String address, final MailText text, final long expiresMs, final long pauseMs)
+    private void attempt(final Mail mail)
     {
         try
         {
-            smtp.send(address, text).ifPresentOrElse(this::onRefusal, sent::increment);
+            mail.message = mail.message != null ? mail.message :
+                smtp.messageOf(mail.address, mail.text, mail.text.isHtml());
+            smtp.send(mail.message).ifPresentOrElse(this::onRefusal, sent::increment);
             away.set(0);
             if (isAway.getAndSet(false))
             {
@@ -131,11 +153,22 @@ public final class Mailer implements AutoCloseable
             {
                 lines.accept(ErrorCode.MAIL_AWAY.exception(settings.url + ": " + ex.getMessage()).getMessage());
             }
-            repeat(address, text, expiresMs, pauseMs);
+            repeat(mail);
         }
         catch (final SmtpClient.RecipientBusy ex)
         {
-            repeat(address, text, expiresMs, pauseMs);
+            repeat(mail);
+        }
+        catch (final SmtpClient.Unconfirmed ex)
+        {
+            // One copy with the same id is better than no mail, but a server that always breaks off must get no more.
+            if (mail.mayHaveArrived)
+            {
+                failed.increment();
+                return;
+            }
+            mail.mayHaveArrived = true;
+            repeat(mail);
         }
     }
 
@@ -150,20 +183,22 @@ public final class Mailer implements AutoCloseable
         }
     }
 
-    private void repeat(final String address, final MailText text, final long expiresMs, final long pauseMs)
+    private void repeat(final Mail mail)
     {
-        if (clock.time() + pauseMs >= expiresMs)
+        final long pauseMs = mail.pauseMs;
+        if (clock.time() + pauseMs >= mail.expiresMs)
         {
             failed.increment();
             return;
         }
-        threads.schedule(() -> attempt(address, text, expiresMs, Math.min(2 * pauseMs, PAUSE_MS_MAX)),
-            pauseMs, TimeUnit.MILLISECONDS);
+        mail.pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX);
+        threads.schedule(() -> attempt(mail), pauseMs, TimeUnit.MILLISECONDS);
     }
 
     @Override
     public void close()
     {
         threads.shutdownNow();
+        CloseHelper.close(smtp);
     }
 }
