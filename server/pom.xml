@@ -46,6 +46,10 @@
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
+            <artifactId>muster-replay-tools</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
             <artifactId>muster-admin</artifactId>
         </dependency>
         <!-- Annotations of Vert.x, without which the compiler warns. -->

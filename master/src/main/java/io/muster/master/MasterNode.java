@@ -40,6 +40,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -56,6 +57,8 @@ public final class MasterNode implements Node
 
     /** A snapshot is taken every few minutes, so the purge may notice it late. */
     private static final long PURGE_INTERVAL_MS = 1_000;
+    /** Room for snapshots and for the log above the limit at which the master stops. */
+    private static final long DISK_MARGIN_BYTES = 192L << 20;
 
     private final MasterSettings settings;
     private final VersionFolder versionFolder;
@@ -81,6 +84,20 @@ public final class MasterNode implements Node
     public static void main(final String[] args)
     {
         NodeProcess.run(args, MasterNode::new);
+    }
+
+    /** Returns the free disk space with which this master runs, starts and takes versions. */
+    public long diskBytesMin()
+    {
+        return Math.max(settings.node.diskBytesMin, settings.disk.lowBytes() + DISK_MARGIN_BYTES);
+    }
+
+    /** A master that has run must be able to start again with the space with which it would have continued. */
+    private long startBytesMin()
+    {
+        final boolean hasLog = new File(settings.clusterDir(), RecordingLog.RECORDING_LOG_FILE_NAME).length() > 0;
+        return hasLog && !settings.node.all.isGiven("node.diskMin") ?
+            Math.min(settings.node.diskBytesMin, settings.disk.lowBytes()) : settings.node.diskBytesMin;
     }
 
     /** A master sends to two ports of each node: that of the cluster session, and that of events and results. */
@@ -109,7 +126,7 @@ public final class MasterNode implements Node
         }
         Preflight.checkContainer(settings.memory.bytesMax(settings.engine, FeatureLevel.FIRST));
         Preflight.checkWritable(settings.dir);
-        Preflight.checkDiskSpace(settings.dir, settings.node.diskBytesMin);
+        Preflight.checkDiskSpace(settings.dir, startBytesMin());
         resources.add(DirectoryLock.acquire(settings.dir));
         resources.add(OpenFileWatch.start(List.of(DirectoryLock.fileOf(settings.dir)), onFailure));
         new MarkFiles(SystemEpochClock.INSTANCE).releaseAll(settings);

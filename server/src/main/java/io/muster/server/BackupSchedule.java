@@ -1,52 +1,97 @@
 package io.muster.server;
 
 import io.muster.master.MasterMemory;
+import io.muster.node.alert.AlertKind;
+import io.muster.node.alert.NodeAlerts;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.local.ServerPlan;
+import io.muster.operations.master.MasterPages;
+import io.muster.replay.backup.BackupRun;
+import io.muster.replay.backup.RatingFiles;
+import io.muster.replay.backup.StoreFiles;
+import io.muster.server.disk.BudgetSettings;
+import io.muster.server.disk.DiskBudget;
+import io.muster.server.disk.KeptBackups;
 
-import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
- * Makes and prunes the backups of a server, by the commands that an operator would use. They run in a process of their
- * own: the check of a backup replays it, which needs the memory of a second master, and closing a database file would
- * release the locks that the world node has on it.
+ * Makes and prunes the backups of a server, within the budget of its disk. A backup is made by the command that an
+ * operator would use, in a process of its own: the check of a backup replays it, which needs the memory of a second
+ * master, and closing a database file would release the locks that the world node has on it.
  */
 final class BackupSchedule implements AutoCloseable
 {
     /** No backup begins so soon after the start, or after a failed one. */
     private static final long PAUSE_MS = TimeUnit.MINUTES.toMillis(5);
+    /** A command that hangs is ended after this time, since it would prevent all later backups. */
+    private static final long COMMAND_HOURS_MAX = 12;
+    private static final long LOG_MS_MAX = 5_000;
+
+    final DiskBudget budget;
 
     private final long intervalMs;
     private final int keep;
-    private final Path data;
-    private final Path dir;
+    private final ServerPlan plan;
+    private final KeptBackups kept;
+    private final NodeAlerts alerts;
     private final UnaryOperator<List<String>> launcher;
     private final CountDownLatch stop = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "backups");
 
-    BackupSchedule(final Settings settings, final Path data, final Path dir, final UnaryOperator<List<String>> launcher)
+    BackupSchedule(
+        final Settings settings,
+        final ServerPlan plan,
+        final Path dir,
+        final BudgetSettings limits,
+        final NodeAlerts alerts,
+        final UnaryOperator<List<String>> launcher)
     {
         intervalMs = TimeUnit.NANOSECONDS.toMillis(settings.durationNs(
             "server.backupInterval", "6h", "0s", "720h", "time between two backups into admin.backupDir; 0s: none"));
         keep = settings.count("server.backupsKept", 8, 1, 100_000, "backups to retain; older ones are deleted");
-        this.data = data;
-        this.dir = dir;
+        this.plan = plan;
+        this.alerts = alerts;
         this.launcher = launcher;
+        kept = new KeptBackups(dir, System.out::println);
+        budget = new DiskBudget(limits, kept, this::neededBytes, alerts);
+    }
+
+    /** Returns the space that the next backup needs, without the log if no master replies; 0 if backups are off. */
+    private long neededBytes()
+    {
+        if (intervalMs == 0)
+        {
+            return 0;
+        }
+        try
+        {
+            return BackupRun.copiedBytes(MasterPages.of(plan.cluster()).readAll(), StoreFiles.in(plan.data()),
+                RatingFiles.in(plan.data())) + kept.furtherBytes(plan.masterDir());
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
     }
 
     void start()
     {
+        attempt(kept::lastGood);
+        alerts.backups(intervalMs, kept::lastGoodMs);
+        budget.start();
         if (intervalMs > 0)
         {
             thread.setDaemon(true);
@@ -58,14 +103,15 @@ final class BackupSchedule implements AutoCloseable
     {
         try
         {
+            attempt(kept::verify);
             while (!stop.await(Math.min(intervalMs, PAUSE_MS), TimeUnit.MILLISECONDS))
             {
-                // A time in the future means that the clock was set back.
-                if (Math.abs(System.currentTimeMillis() - lastMs()) >= intervalMs &&
-                    succeeds("run", "--data", data.toString()))
+                final String problem = backUpIfDue();
+                if (problem != null)
                 {
-                    succeeds("prune", "--keep", String.valueOf(keep));
+                    System.err.println(ErrorCode.SERVER_BACKUP_FAILED.exception(problem).report());
                 }
+                alerts.set(AlertKind.BACKUP_FAILED, problem);
             }
         }
         catch (final InterruptedException ignore)
@@ -74,28 +120,74 @@ final class BackupSchedule implements AutoCloseable
         }
     }
 
-    /** Returns the time of the newest complete backup, so that a restart does not change the schedule; or 0. */
-    private long lastMs()
+    private static void attempt(final Runnable reading)
     {
-        return Stream.of(Objects.requireNonNullElse(dir.toFile().listFiles(), new File[0]))
-            .filter((backup) -> backup.getName().matches("\\d{4}-.*Z(-\\d+)?")).mapToLong(File::lastModified)
-            .max().orElse(0);
+        try
+        {
+            reading.run();
+        }
+        catch (final CodedException | UncheckedIOException ignore)
+        {
+            // The next backup reports a directory that cannot be read.
+        }
     }
 
-    private boolean succeeds(final String... arguments) throws InterruptedException
+    /** Returns the problem, or null. */
+    private String backUpIfDue() throws InterruptedException
     {
-        final List<String> command = new ArrayList<>(launcher.apply(JvmCommandLine.quickStart(MasterMemory.jvmFlag())));
+        try
+        {
+            // The time of the files counts, so a restart does not change the schedule. A time in the future means that
+            // the clock was set back.
+            if (kept.lastGood().isPresent() && Math.abs(System.currentTimeMillis() - kept.lastGoodMs()) < intervalMs)
+            {
+                return null;
+            }
+            // A lower server.backupsKept must also free a full disk.
+            kept.prune(keep);
+            String problem = budget.makeRoomForBackup();
+            if (problem == null)
+            {
+                problem = problemOf(List.of("run", "--data", plan.data().toString(), "--to", kept.dir().toString()));
+            }
+            if (problem == null)
+            {
+                kept.lastGood();
+                kept.prune(keep);
+                budget.onBackup();
+            }
+            return problem;
+        }
+        catch (final CodedException | UncheckedIOException ex)
+        {
+            return ex.getMessage();
+        }
+    }
+
+    /** Runs {@code muster backup} with some arguments. Returns the problem, or null. */
+    private String problemOf(final List<String> arguments) throws InterruptedException
+    {
+        final List<String> command =
+            new ArrayList<>(launcher.apply(JvmCommandLine.quickStart(MasterMemory.jvmFlag(), "-Xms16m")));
         command.add("backup");
-        command.addAll(List.of(arguments));
-        command.addAll(List.of("--to", dir.toString()));
-        String problem;
+        command.addAll(arguments);
+        final String name = "backup " + arguments.get(0);
         try
         {
             final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-            CompletableFuture.runAsync(() -> log(process), (task) -> new Thread(task, "backup-log").start());
+            final AtomicReference<String> error = new AtomicReference<>();
+            final Thread logger = new Thread(() -> log(process, error), "backup-log");
+            logger.start();
             try
             {
-                problem = process.waitFor() == 0 ? null : "has ended with the status " + process.exitValue();
+                if (!process.waitFor(COMMAND_HOURS_MAX, TimeUnit.HOURS))
+                {
+                    process.toHandle().destroyForcibly();
+                    return name + " has not ended within " + COMMAND_HOURS_MAX + " hours";
+                }
+                logger.join(LOG_MS_MAX);
+                return process.exitValue() == 0 ? null : name + " has ended with the status " + process.exitValue() +
+                    Objects.requireNonNullElse(error.get(), "");
             }
             finally
             {
@@ -104,19 +196,20 @@ final class BackupSchedule implements AutoCloseable
         }
         catch (final IOException ex)
         {
-            problem = "cannot start: " + ex.getMessage();
+            return name + " cannot start: " + ex.getMessage();
         }
-        if (problem != null)
-        {
-            System.err.println(ErrorCode.SERVER_BACKUP_FAILED.exception("backup " + arguments[0] + " " + problem)
-                .report());
-        }
-        return problem == null;
     }
 
-    private static void log(final Process process)
+    private static void log(final Process process, final AtomicReference<String> error)
     {
-        process.inputReader().lines().forEach((line) -> System.out.println("backup: " + line.strip()));
+        process.inputReader().lines().forEach((line) ->
+        {
+            System.out.println("backup: " + line.strip());
+            if (line.matches("muster: M\\d{4} .*"))
+            {
+                error.set(line.substring("muster".length()));
+            }
+        });
     }
 
     @Override
@@ -124,5 +217,6 @@ final class BackupSchedule implements AutoCloseable
     {
         stop.countDown();
         thread.interrupt();
+        budget.close();
     }
 }

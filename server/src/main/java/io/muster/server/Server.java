@@ -6,6 +6,7 @@ import io.muster.master.MasterNode;
 import io.muster.match.MatchNode;
 import io.muster.node.NodeResources;
 import io.muster.node.alert.NodeAlerts;
+import io.muster.node.capture.CaptureSettings;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.link.NodeRegistration;
@@ -27,6 +28,7 @@ import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.local.ServerPlan;
 import io.muster.operations.progress.WaitNotice;
+import io.muster.server.disk.BudgetSettings;
 import io.muster.server.page.PublicSite;
 import io.muster.server.page.VersionPages;
 import io.muster.server.project.Project;
@@ -102,11 +104,20 @@ public final class Server implements Node
         session = new SessionNode(settings.of(ProcessKind.SESSION), threads, site);
         new GameNode(settings.ofGameWithoutJars()).close();
         admin = new AdminNode(adminSettings, options.auditOut(), alerts);
-        backups = new BackupSchedule(settings.ofServer(), plan.data(), Path.of(admin.backupDir()), options.launcher());
+        backups = new BackupSchedule(settings.ofServer(), plan, Path.of(admin.backupDir()), budgetSettings(), alerts,
+            options.launcher());
         directory = new ServerDirectory(plan);
         given.require(session.gatewaySettings().webSocketPort != 0 && admin.port() != 0,
             "commands must find a server, so session.webSocketPort and admin.port cannot be 0");
         rejectSharedPorts(given);
+    }
+
+    private BudgetSettings budgetSettings()
+    {
+        return new BudgetSettings(settings.ofServer(), plan.data(),
+            Stream.of(ProcessKind.SESSION, ProcessKind.GAME, ProcessKind.MATCH)
+                .map((kind) -> plan.data().resolve(plan.node(kind).name())).toList(),
+            master.diskBytesMin(), new CaptureSettings(settings.of(ProcessKind.SESSION)).diskBytesMin);
     }
 
     private void rejectSharedPorts(final Settings given)
@@ -144,6 +155,7 @@ public final class Server implements Node
             resources.add(directory).check();
             checkPorts();
             directory.open();
+            backups.budget.open();
             plan.write(masterSettings, adminSettings, url());
             resources.add(() -> ClusterFile.delete(plan.data()));
         }

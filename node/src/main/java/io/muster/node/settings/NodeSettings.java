@@ -65,7 +65,8 @@ public final class NodeSettings
         idleMaxNs = settings.durationNs("node.idleMax", threads == ThreadMode.COMPACT ? "50ms" : "500us",
             "1us", "50ms", "longest sleep of an idle thread; at 50ms, one without a timer may sleep for longer");
         driverTimerNs = settings.durationNs("node.driverTimer", "20ms", "1ms", "1s", "media driver's timer interval");
-        diskBytesMin = settings.bytes("node.diskMin", "256m", "0", "1024g", "free disk space required to start");
+        diskBytesMin = settings.bytes("node.diskMin", "256m", "0", "1024g",
+            "free disk space required to start; unless it is set, a master with a log needs only master.diskLow");
         driverMemoryBytesMin = settings.bytes(
             "node.driverMemoryMin", "0", "0", "64g", "free space required in /dev/shm; 0: as much as the buffers need");
         aeronDir = Path.of(settings.text("node.aeronDir", defaultAeronDir(), "of the media driver, emptied at start"));

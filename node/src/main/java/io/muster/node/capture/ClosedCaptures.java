@@ -1,0 +1,37 @@
+package io.muster.node.capture;
+
+import io.muster.node.version.VersionFile;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** The files of a capture that may give way to other data. Any thread may use this class. */
+public final class ClosedCaptures
+{
+    private ClosedCaptures()
+    {
+    }
+
+    /** Returns the files, oldest first. @param isCapturing true if a node may still write the newest file. */
+    public static List<Path> in(final Path dir, final boolean isCapturing)
+    {
+        final List<Path> all = Stream.of(Objects.requireNonNullElse(dir.toFile().listFiles(), new File[0]))
+            .filter((file) -> file.getName().matches(".*\\.cq4(\\.zip)?")).map(File::toPath).sorted().toList();
+        return isCapturing && !all.isEmpty() ? all.subList(0, all.size() - 1) : all;
+    }
+
+    /** Deletes the oldest file of a capture, and the versions that no later file needs. */
+    public static void delete(final Path file)
+    {
+        final long unusedMs = file.toFile().lastModified() - 2 * CaptureSettings.VERSION_MARK_MS;
+        if (file.toFile().delete())
+        {
+            final File[] versions = file.resolveSibling(VersionFile.FOLDER).toFile().listFiles();
+            Stream.of(Objects.requireNonNullElse(versions, new File[0]))
+                .filter((version) -> version.lastModified() < unusedMs).forEach(File::delete);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.muster.server.disk;
+
+import io.muster.node.disk.DurableFiles;
+import io.muster.node.error.CodedException;
+import io.muster.node.version.VersionFile;
+import io.muster.replay.backup.BackupDamage;
+import io.muster.replay.backup.BackupFolder;
+import io.muster.replay.backup.BackupManifest;
+import io.muster.replay.backup.StoreFiles;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The backups in the directory of a server. The last good backup is never deleted. Any thread may use this class. */
+public final class KeptBackups
+{
+    private final BackupFolder folder;
+    private final Consumer<String> log;
+
+    private volatile List<Path> damaged = List.of();
+    private volatile long lastGoodMs;
+
+    public KeptBackups(final Path dir, final Consumer<String> log)
+    {
+        folder = new BackupFolder(dir);
+        this.log = log;
+    }
+
+    public Path dir()
+    {
+        return folder.dir();
+    }
+
+    /** Returns the newest backup that has a description and is not known to be damaged. Reads no other file. */
+    public Optional<Path> lastGood()
+    {
+        final Optional<Path> good = newestFirst().stream()
+            .filter((backup) -> !damaged.contains(backup) && holds(() -> BackupManifest.read(backup))).findFirst();
+        lastGoodMs = good.map((backup) -> backup.toFile().lastModified()).orElse(0L);
+        return good;
+    }
+
+    /** Returns the time of the backup that {@link #lastGood} has found last, or 0. */
+    public long lastGoodMs()
+    {
+        return lastGoodMs;
+    }
+
+    /** Compares the backups with their hashes, from the newest up to the first good one, and returns that backup. */
+    public Optional<Path> verify()
+    {
+        damaged = newestFirst().stream().takeWhile((backup) -> !holds(() -> requireIntact(backup))).toList();
+        return lastGood();
+    }
+
+    private static void requireIntact(final Path backup)
+    {
+        final BackupDamage damage = BackupDamage.find(backup);
+        if (damage != null)
+        {
+            throw damage.exception(backup);
+        }
+    }
+
+    private static boolean holds(final Runnable check)
+    {
+        try
+        {
+            check.run();
+            return true;
+        }
+        catch (final CodedException ex)
+        {
+            return false;
+        }
+    }
+
+    private List<Path> newestFirst()
+    {
+        final List<Path> all = new ArrayList<>(folder.backups());
+        Collections.reverse(all);
+        return all;
+    }
+
+    int count()
+    {
+        return folder.backups().size();
+    }
+
+    /** Returns all backups but the last good one, oldest first; none if no backup is good. */
+    List<Path> expendable()
+    {
+        return lastGood().map((good) -> folder.backups().stream().filter((it) -> !it.equals(good)).toList())
+            .orElse(List.of());
+    }
+
+    /**
+     * Returns the space that the next backup needs beside its copies of the log and the store. The backup copies the
+     * versions and pages that the last good one lacks. If it is compressed, a database has both forms for a while.
+     */
+    public long furtherBytes(final Path masterDir)
+    {
+        final Optional<Path> good = lastGood();
+        final long compressed = good.map((it) -> StoreFiles.in(it).dir().toFile().listFiles()).stream()
+            .flatMap(Stream::of).filter((file) -> file.getName().endsWith(".gz"))
+            .mapToLong(File::length).max().orElse(0);
+        return compressed + FileSizes.missingIn(
+            good.stream().map((it) -> it.resolve(VersionFile.FOLDER)).toList(), masterDir.resolve(VersionFile.FOLDER));
+    }
+
+    /** Deletes the oldest backups beyond a number, unless the newest backup is damaged. */
+    public void prune(final int keep)
+    {
+        final List<Path> all = folder.backups();
+        if (all.size() > keep && verify().equals(Optional.of(all.get(all.size() - 1))))
+        {
+            delete(all.subList(0, all.size() - keep));
+        }
+    }
+
+    /** Returns false, and deletes nothing, while a backup is running. */
+    synchronized boolean delete(final List<Path> backups)
+    {
+        return backups.isEmpty() || folder.ifUnlocked(() ->
+        {
+            // The last good backup may be a copy from elsewhere, which has not reached the disk yet.
+            DurableFiles.sync(lastGood().orElse(folder.dir()));
+            for (final Path backup : backups.stream().filter(folder.backups()::contains).toList())
+            {
+                folder.delete(backup);
+                log.accept("backup: Deleted " + backup);
+            }
+            return null;
+        });
+    }
+
+    /** Returns the backups that are being written, or that a killed process has left. */
+    List<Path> partials()
+    {
+        return folder.partials();
+    }
+
+    /** Deletes what killed processes have left. */
+    synchronized void deletePartials()
+    {
+        if (!folder.partials().isEmpty())
+        {
+            folder.ifUnlocked(() ->
+            {
+                folder.deletePartials();
+                return null;
+            });
+        }
+    }
+}
