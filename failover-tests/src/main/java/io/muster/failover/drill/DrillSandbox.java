@@ -35,7 +35,7 @@ final class DrillSandbox
     private static final Set<FaultRequirement> NAMESPACES = Set.of(
         FaultRequirement.NAMESPACES, FaultRequirement.MOUNTS, FaultRequirement.SPOOL_MOUNTS,
         FaultRequirement.SERVER_MOUNT, FaultRequirement.SMALL_SHARED_MEMORY,
-        FaultRequirement.SMALL_STORE_DISK);
+        FaultRequirement.SMALL_STORE_DISK, FaultRequirement.SMALL_SERVER_DISK);
 
     private final boolean isInside = Boolean.getBoolean(INSIDE);
 
@@ -97,7 +97,7 @@ final class DrillSandbox
                 Optional.of("network namespaces require root, unshare (util-linux) and ip (iproute2)");
             case MOUNTS, SPOOL_MOUNTS, SERVER_MOUNT -> isInside ? tool("mkfs.ext4", "e2fsprogs", "-V") :
                 Optional.of("mounting file systems requires root, and unshare (util-linux)");
-            case HOST_NAMES, SMALL_SHARED_MEMORY, SMALL_STORE_DISK -> isInside ? Optional.empty() :
+            case HOST_NAMES, SMALL_SHARED_MEMORY, SMALL_STORE_DISK, SMALL_SERVER_DISK -> isInside ? Optional.empty() :
                 Optional.of("mounting files requires root, and unshare (util-linux)");
             case IPV6 -> Files.exists(IPV6) ? Optional.empty() : Optional.of("the kernel does not support IPv6");
             case COMPILER -> tool("gcc", "gcc and libc6-dev", "--version");

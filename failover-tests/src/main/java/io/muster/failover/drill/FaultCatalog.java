@@ -10,6 +10,7 @@ import io.muster.failover.fault.disk.EmptyDisk;
 import io.muster.failover.fault.disk.FailingDisk;
 import io.muster.failover.fault.disk.FullDisk;
 import io.muster.failover.fault.disk.PowerCut;
+import io.muster.failover.fault.disk.ServerYear;
 import io.muster.failover.fault.dungeon.DungeonRounds;
 import io.muster.failover.fault.edge.ChangedAddress;
 import io.muster.failover.fault.edge.Ipv6Network;
@@ -85,6 +86,7 @@ final class FaultCatalog
         LoseServer.killed(),
         LoseServer.withoutPower(),
         LoseServer.withFullDisk(),
+        new ServerYear(),
         PoisonInput.loop(),
         PoisonInput.memory(),
         PoisonInput.leak(),

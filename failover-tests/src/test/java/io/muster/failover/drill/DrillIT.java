@@ -153,6 +153,12 @@ class DrillIT
     }
 
     @Test
+    void shouldPassTenTimesItsVolumeThroughAServer() throws Exception
+    {
+        assertNothingIsLost(drill("serve-year"));
+    }
+
+    @Test
     void shouldLoseNothingWhenAFrontNodeIsKilled() throws Exception
     {
         final JsonNode row = drill("front-kill");

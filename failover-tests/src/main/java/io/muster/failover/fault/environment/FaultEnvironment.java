@@ -39,7 +39,8 @@ public final class FaultEnvironment implements ClusterPlan.NodePlacement, AutoCl
             needs.contains(FaultRequirement.SERVER_MOUNT) ?
             new MasterDisks(plan.data().resolveSibling("disks"), List.of(plan.data())) : null;
         storeDisk = needs.contains(FaultRequirement.SMALL_STORE_DISK) ?
-            mountSmall(plan.storeFolder().toString()) : null;
+            mountSmall(plan.storeFolder().toString(), "256m") :
+            needs.contains(FaultRequirement.SMALL_SERVER_DISK) ? mountSmall(plan.data().toString(), "416m") : null;
         if (network != null)
         {
             // Players are in another network namespace than the session nodes, which only they can reach.
@@ -49,10 +50,10 @@ public final class FaultEnvironment implements ClusterPlan.NodePlacement, AutoCl
         }
     }
 
-    private static AutoCloseable mountSmall(final String folder)
+    private static AutoCloseable mountSmall(final String folder, final String size)
     {
         SystemTool.run("mkdir", "-p", folder);
-        SystemTool.run("mount", "-t", "tmpfs", "-o", "size=256m", "none", folder);
+        SystemTool.run("mount", "-t", "tmpfs", "-o", "size=" + size, "none", folder);
         return () -> SystemTool.succeeds("umount", "--lazy", folder);
     }
 

@@ -28,6 +28,8 @@ public enum FaultRequirement
 
     /** A small file system for the store. */
     SMALL_STORE_DISK("root"),
+    /** The same for the directory of a server. */
+    SMALL_SERVER_DISK("root"),
 
     /** The programs of a PostgreSQL server. */
     POSTGRESQL("postgresql");
