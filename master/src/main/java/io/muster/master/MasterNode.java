@@ -161,7 +161,7 @@ public final class MasterNode implements Node
         final MasterService service = new MasterService(settings, masterCounters, probes.onRecovered(startup.recover()),
             operatorQueries, replica.elections(), MasterNode::warn, onFailure);
         operatorQueries.onQuery(replica::wake);
-        replica.join(service, service::timerNs, service::nextTickMs, operatorQueries::hasNext);
+        replica.join(service, service::timerNs, service::nextTickMs, operatorQueries::hasNext, service::silenceMaxMs);
         watchFiles(onFailure);
         resources.run(purge, new SleepingMillisIdleStrategy(PURGE_INTERVAL_MS),
             replica.repeatedErrors().before(errors));

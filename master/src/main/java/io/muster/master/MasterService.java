@@ -35,6 +35,7 @@ import io.muster.master.witness.WitnessChannel;
 import io.muster.node.MonotonicEpochClock;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.NodeSettings;
+import io.muster.node.time.RunClock;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
@@ -91,6 +92,7 @@ final class MasterService implements ClusteredService
     private boolean isIdling;
     private long tickLateNs;
     private volatile long nextTickMs;
+    private volatile long silenceMaxMs;
 
     /**
      * @param restored        the restored engine and the log position at which replay begins.
@@ -114,6 +116,7 @@ final class MasterService implements ClusteredService
         this.onFailure = onFailure;
         engine = restored.engine();
         pace = new TickPace(engine);
+        silenceMaxMs = engine.settings().inForce().silenceMaxMs();
         restoredPosition = restored.position();
         appliedDigest = engine.digest();
         refusals = new LinkRefusalSender(engine.nodes());
@@ -203,6 +206,11 @@ final class MasterService implements ClusteredService
             final ApplyResult outcome = engine.apply(timestamp, cluster.logPosition(), buffer, offset, length);
             applied();
             memoryWatch.onApplied(engine.settings());
+            if (nextTickMs - timestamp > 2 * TickPace.RESTING_MS && RunClock.INSTANCE.skipsPauses())
+            {
+                // The calendar has gone back, so the next tick would be late by that step.
+                scheduleTick(timestamp, LogClock.TICK_MS);
+            }
             if (operatorReplies.reply(session, outcome, buffer, offset, length))
             {
                 pace.onActivity();
@@ -234,9 +242,14 @@ final class MasterService implements ClusteredService
             final long intervalMs = pace.tick(timestamp, cluster.logPosition());
             applied();
             status.onTick(timestamp, appliedPosition);
-            // The own ticks can be old because the service is behind the log, which says nothing about the clocks.
-            final boolean isOwnTick = isAlone || cluster.role() == Cluster.Role.LEADER;
-            clockWatch.onTick(isOwnTick ? MonotonicEpochClock.INSTANCE.time() : timestamp);
+            silenceMaxMs = engine.settings().inForce().silenceMaxMs();
+            // The log of a lone server follows the wall clock.
+            if (!RunClock.INSTANCE.skipsPauses())
+            {
+                // The own ticks can be old because the service is behind the log, which says nothing about the clocks.
+                final boolean isOwnTick = isAlone || cluster.role() == Cluster.Role.LEADER;
+                clockWatch.onTick(isOwnTick ? MonotonicEpochClock.INSTANCE.time() : timestamp);
+            }
             final long ageMs = SystemEpochClock.INSTANCE.time() - timestamp;
             settingsPublisher.onTick(ageMs, engine.settings());
             memoryWatch.onTick(ageMs, engine.settings());
@@ -267,7 +280,7 @@ final class MasterService implements ClusteredService
     /** Returns how long the service's thread may sleep without a message. */
     long timerNs()
     {
-        final long nowNs = System.nanoTime();
+        final long nowNs = RunClock.INSTANCE.nanoTime();
         final long idleNs = Math.max(settings.node.idleMaxNs, waitsOnlyForTick() ? tickLateNs - nowNs : 0);
         return sender == null ? idleNs :
             Math.min(idleNs, Math.min(sender.timerNs(), witnessChannel.timerNs(appliedPosition, nowNs)));
@@ -284,6 +297,12 @@ final class MasterService implements ClusteredService
     long nextTickMs()
     {
         return nextTickMs;
+    }
+
+    /** Returns the value of {@code master.silenceMax} at the last tick. Any thread may call this. */
+    long silenceMaxMs()
+    {
+        return silenceMaxMs;
     }
 
     /** Polls the witness channel first: its messages determine how many events may be sent in the same cycle. */
@@ -398,7 +417,7 @@ final class MasterService implements ClusteredService
     private void scheduleTick(final long timestamp, final long intervalMs)
     {
         nextTickMs = timestamp + intervalMs;
-        tickLateNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(intervalMs + TICK_LATE_MS);
+        tickLateNs = RunClock.INSTANCE.nanoTime() + TimeUnit.MILLISECONDS.toNanos(intervalMs + TICK_LATE_MS);
         while (!cluster.scheduleTimer(Engine.TICK_TIMER_ID, nextTickMs))
         {
             idle();

@@ -11,12 +11,14 @@ import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ConsensusModuleVersion;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusterTerminationException;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.muster.master.clock.CalendarClock;
 import io.muster.master.disk.ArchiveThread;
 import io.muster.master.disk.DiskErrorHandler;
 import io.muster.master.election.ElectionHooks;
@@ -34,13 +36,14 @@ import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.settings.MasterMembers.ReplicaPort;
 import io.muster.node.thread.AeronLauncher;
 import io.muster.node.thread.NodeThreads;
+import io.muster.node.time.RunClock;
 import io.muster.node.watch.ThreadWatch;
 import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
 import org.agrona.concurrent.errors.DistinctErrorLog;
@@ -101,7 +104,7 @@ public final class Replica implements AutoCloseable
     private final ElectionHooks elections = new ElectionHooks();
     private final ArchiveThread archiveThread = new ArchiveThread();
     private final ReplicaWakeUps wakeUps = new ReplicaWakeUps();
-    private final RepeatedErrors repeatedErrors = new RepeatedErrors(SystemNanoClock.INSTANCE);
+    private final RepeatedErrors repeatedErrors = new RepeatedErrors(RunClock.INSTANCE);
     private final DurationHistogram diskSyncs =
         new DurationHistogram("muster_disk_sync_seconds", "time of the writes and syncs of one cycle of the archive");
     private volatile NodeThreads threads;
@@ -133,7 +136,7 @@ public final class Replica implements AutoCloseable
     public Replica launch(final ClusteredService service)
     {
         launchArchive();
-        join(service, () -> settings.node.idleMaxNs, () -> 0, () -> false);
+        join(service, () -> settings.node.idleMaxNs, () -> 0, () -> false, settings.engine::silenceMaxMs);
         return this;
     }
 
@@ -183,6 +186,7 @@ public final class Replica implements AutoCloseable
         final Aeron client = Aeron.connect(new Aeron.Context()
             .aeronDirectoryName(settings.aeronDir.toString())
             .epochClock(MonotonicEpochClock.INSTANCE)
+            .nanoClock(RunClock.INSTANCE)
             .errorHandler(onError));
         return AeronArchive.connect(archiveClientContext().aeron(client).ownsAeronClient(true));
     }
@@ -190,15 +194,17 @@ public final class Replica implements AutoCloseable
     /**
      * Launches the consensus module and the service. From here on this replica is a member of the cluster.
      *
-     * @param timerNs  the longest sleep that the service's timers permit.
-     * @param tickMs   the time of the service's next timer in the log, or 0 if it is not known.
-     * @param hasQuery true if another thread has a query for the service. That thread calls {@link #wake}.
+     * @param timerNs      the longest sleep that the service's timers permit.
+     * @param tickMs       the time of the service's next timer in the log, or 0 if it is not known.
+     * @param hasQuery     true if another thread has a query for the service. That thread calls {@link #wake}.
+     * @param silenceMaxMs the value of {@code master.silenceMax} in the log.
      */
     void join(
         final ClusteredService service,
         final LongSupplier timerNs,
         final LongSupplier tickMs,
-        final BooleanSupplier hasQuery)
+        final BooleanSupplier hasQuery,
+        final LongSupplier silenceMaxMs)
     {
         // Aeron asks for two idle strategies, and a second strategy would take the wake-ups of the first.
         final IdleStrategy idleStrategy = threads.watch().watch(
@@ -207,16 +213,24 @@ public final class Replica implements AutoCloseable
         container =
             ClusteredServiceContainer.launch(containerContext(service).idleStrategySupplier(() -> idleStrategy));
         isLaunching = true;
-        threads.execute(() -> launchConsensusModule(tickMs));
+        threads.execute(() -> launchConsensusModule(tickMs, silenceMaxMs));
     }
 
-    private void launchConsensusModule(final LongSupplier tickMs)
+    private void launchConsensusModule(final LongSupplier tickMs, final LongSupplier silenceMaxMs)
     {
         try
         {
             final ConsensusModule.Context context = consensusContext();
+            final boolean isLoneServer = RunClock.INSTANCE.skipsPauses();
+            if (isLoneServer)
+            {
+                // The default timer wheel would visit each of its ticks within a step of the calendar.
+                context.timerServiceSupplier(new PriorityHeapTimerServiceSupplier()).clusterClock(new CalendarClock(
+                    MonotonicEpochClock.INSTANCE, SystemEpochClock.INSTANCE, RunClock.INSTANCE::isStarved,
+                    silenceMaxMs));
+            }
             consensusModule =
-                ConsensusModule.launch(threads.driverInvoker() == null ? context : withoutThread(context));
+                ConsensusModule.launch(threads.driverInvoker() != null || isLoneServer ? withClient(context) : context);
             elections.agent().attach(consensusModule);
             final AutoCloseable module = threads.run(consensusModule.conductorAgentInvoker(), consensusModule);
             final AutoCloseable watch = threads.driverInvoker() == null ? null :
@@ -229,19 +243,23 @@ public final class Replica implements AutoCloseable
         }
     }
 
-    /** Lets the consensus module run on the media driver's thread. Its client runs the driver while it waits for it. */
-    private ConsensusModule.Context withoutThread(final ConsensusModule.Context context)
+    /**
+     * Gives the consensus module a client with the clocks of this process. In a compact process the module runs on the
+     * media driver's thread, and its client runs the driver while it waits for it.
+     */
+    private ConsensusModule.Context withClient(final ConsensusModule.Context context)
     {
         final Aeron client = Aeron.connect(new Aeron.Context()
             .aeronDirectoryName(settings.aeronDir.toString())
             .epochClock(MonotonicEpochClock.INSTANCE)
+            .nanoClock(RunClock.INSTANCE)
             .errorHandler(onError)
             .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
             .useConductorAgentInvoker(true)
             .driverAgentInvoker(threads.driverInvoker())
             .clientName("consensus-module"));
         return context
-            .useAgentInvoker(true)
+            .useAgentInvoker(threads.driverInvoker() != null)
             .aeron(client)
             .ownsAeronClient(true)
             .errorCounter(ClusterCounters.allocateVersioned(
@@ -384,6 +402,7 @@ public final class Replica implements AutoCloseable
             .lowStorageSpaceThreshold(settings.disk.lowBytes())
             .controlTermBufferSparse(true)
             .epochClock(MonotonicEpochClock.INSTANCE)
+            .nanoClock(RunClock.INSTANCE)
             .errorHandler(new DiskErrorHandler(repeatedErrors.before(onError)));
     }
 
@@ -438,6 +457,7 @@ public final class Replica implements AutoCloseable
             .aeron(Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(settings.aeronDir.toString())
                 .epochClock(MonotonicEpochClock.INSTANCE)
+                .nanoClock(RunClock.INSTANCE)
                 .errorHandler(this::onClusterError)
                 .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
                 .idleStrategy(threads.clientIdleStrategy())
@@ -449,6 +469,7 @@ public final class Replica implements AutoCloseable
             .clusteredService(service)
             .snapshotChannel(SNAPSHOT_CHANNEL)
             .epochClock(MonotonicEpochClock.INSTANCE)
+            .nanoClock(RunClock.INSTANCE)
             .terminationHook(() -> onTermination("the service terminated itself"))
             .errorHandler(this::onClusterError);
     }

@@ -12,6 +12,7 @@ import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.metrics.EngineMetrics;
 import io.muster.master.settings.SettingsInForce;
 import io.muster.master.witness.Witness;
+import io.muster.node.time.RunClock;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.lang.management.ManagementFactory;
@@ -49,7 +50,7 @@ final class StatusReport
     void onTerm(final long leadershipTermId, final int leaderMemberId)
     {
         metrics.onTerm();
-        termNs = System.nanoTime();
+        termNs = RunClock.INSTANCE.nanoTime();
         counters.termMs.setRelease(0);
         counters.term.setRelease(leadershipTermId);
         counters.leaderId.setRelease(leaderMemberId);

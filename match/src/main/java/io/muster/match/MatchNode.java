@@ -34,8 +34,8 @@ import io.muster.node.status.StatusPage;
 import io.muster.node.text.StrayFiles;
 import io.muster.node.thread.NodeThreads;
 import io.muster.node.thread.ThreadSource;
+import io.muster.node.time.RunClock;
 import org.agrona.ErrorHandler;
-import org.agrona.concurrent.SystemNanoClock;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +89,7 @@ public final class MatchNode implements Node
         final NodeThreads threads = threadSource.open(node, counters, resources, onFailure);
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
-        final MatchAgent agent = new MatchAgent(SystemNanoClock.INSTANCE,
+        final MatchAgent agent = new MatchAgent(RunClock.INSTANCE,
             (listener) -> new AeronMatchBackend(new MasterLink(link, aeron, registration, listener, counters, capture),
                 new PlayPeers(node, aeron, playEndpoint, threadSource.localPeers(), counters)), (backend) ->
             new QueueHost(node.nodeId, match, backend, ratings, capture, counters), counters, MatchNode::warn);

@@ -1,5 +1,7 @@
 package io.muster.node;
 
+import io.muster.node.time.RunClock;
+
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -27,9 +29,9 @@ public final class Await
     /** Returns true as soon as the condition holds, or false after the timeout. */
     public static boolean within(final long timeoutMs, final BooleanSupplier condition)
     {
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        final long deadlineNs = RunClock.INSTANCE.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
 
-        return poll(condition, () -> System.nanoTime() - deadlineNs >= 0);
+        return poll(condition, () -> RunClock.INSTANCE.nanoTime() - deadlineNs >= 0);
     }
 
     /**

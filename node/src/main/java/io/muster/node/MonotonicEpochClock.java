@@ -1,5 +1,6 @@
 package io.muster.node;
 
+import io.muster.node.time.RunClock;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.SystemEpochClock;
 
@@ -8,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * An epoch clock that never goes back: the wall clock at the start of the process plus the time since then. Aeron
  * detects dead clients with epoch clocks. If an operator set the wall clock one hour ahead, a driver would time out all
- * of its clients. All Aeron components of a process share this clock.
+ * of its clients. All Aeron components of a process share this clock. It counts the time of {@link RunClock}, so on a
+ * lone server it is behind the calendar by all pauses.
  */
 public final class MonotonicEpochClock implements EpochClock
 {
@@ -16,7 +18,7 @@ public final class MonotonicEpochClock implements EpochClock
     public static final MonotonicEpochClock INSTANCE = new MonotonicEpochClock();
 
     private final long startMs = SystemEpochClock.INSTANCE.time();
-    private final long startNs = System.nanoTime();
+    private final long startNs = RunClock.INSTANCE.nanoTime();
 
     private MonotonicEpochClock()
     {
@@ -26,6 +28,6 @@ public final class MonotonicEpochClock implements EpochClock
     @Override
     public long time()
     {
-        return startMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        return startMs + TimeUnit.NANOSECONDS.toMillis(RunClock.INSTANCE.nanoTime() - startNs);
     }
 }

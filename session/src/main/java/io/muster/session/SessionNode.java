@@ -27,6 +27,7 @@ import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
 import io.muster.node.thread.ThreadSource;
+import io.muster.node.time.RunClock;
 import io.muster.node.tls.CertificateWatcher;
 import io.muster.node.version.VersionTransfer;
 import io.muster.session.backend.AeronBackend;
@@ -41,7 +42,6 @@ import io.muster.session.version.PublicFiles;
 import io.netty.handler.ssl.SslContext;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemEpochClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 /** A session node: connects players to the master and to their games. */
 public final class SessionNode implements Node
@@ -116,7 +116,7 @@ public final class SessionNode implements Node
             session.gateway.connectionsMax, eventEndpoint, playEndpoint, address);
         final SessionAgent agent = new SessionAgent(
             session,
-            new CycleClock(SystemNanoClock.INSTANCE, SystemEpochClock.INSTANCE),
+            new CycleClock(RunClock.INSTANCE, SystemEpochClock.INSTANCE),
             gateway.rings(),
             new AeronBackend(node, link, aeron, registration, local, counters, capture.createRing()),
             new SessionNodeList(node.nodeId, address),
@@ -139,7 +139,7 @@ public final class SessionNode implements Node
         final TickPace pace,
         final ErrorHandler onFailure)
     {
-        final Gateway gateway = resources.add(new Gateway(session.gateway, certificate, SystemNanoClock.INSTANCE,
+        final Gateway gateway = resources.add(new Gateway(session.gateway, certificate, RunClock.INSTANCE,
             pace, counters, capture, onFailure, (bug) -> warn("closed one connection because of a bug: " + bug)));
         gateway.rings().inbound().onWritten(threads::wake);
         gateway.start(siteOrNull, SessionNode::warn);

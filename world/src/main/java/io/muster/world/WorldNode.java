@@ -23,6 +23,7 @@ import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
 import io.muster.node.thread.ThreadSource;
+import io.muster.node.time.RunClock;
 import io.muster.world.account.AccountSettings;
 import io.muster.world.account.Accounts;
 import io.muster.world.asset.ReportingStore;
@@ -52,7 +53,6 @@ import io.muster.world.web.ReadApiServer;
 import io.muster.world.web.ReadApiSettings;
 import io.muster.world.web.ReadSources;
 import org.agrona.ErrorHandler;
-import org.agrona.concurrent.SystemNanoClock;
 
 import java.security.SecureRandom;
 
@@ -113,7 +113,7 @@ public final class WorldNode implements Node
         final WorldFeatures features = new WorldFeatures(outbox, store, accounts.messages(), events,
             new ServiceEnvironment(node.nodeId, System::currentTimeMillis, new SecureRandom()), WorldNode::warn);
         accounts.use(features.services().hooks()).start(onFailure);
-        final WorldAgent agent = new WorldAgent(node.nodeId, SystemNanoClock.INSTANCE,
+        final WorldAgent agent = new WorldAgent(node.nodeId, RunClock.INSTANCE,
             (listener) -> new AeronWorldBackend(
                 new MasterLink(link, aeron, registration, listener, counters, Capture.DISABLED.createRing()),
                 new PlayPeers(node, aeron, playEndpoint, threadSource.localPeers(), counters),
@@ -130,7 +130,7 @@ public final class WorldNode implements Node
         {
             readApiServer = resources.add(new ReadApiServer(readApi,
                 new ReadSources(accounts.messages().profiles(), store, features.collections(), outbox.queries()),
-                agent::wasAccepted, counters, SystemNanoClock.INSTANCE));
+                agent::wasAccepted, counters, RunClock.INSTANCE));
         }
         resources.add(stream::awaitStored);
         stream.start(agent::isShipper, onFailure);

@@ -3,6 +3,7 @@ package io.muster.game.guard;
 import com.sun.management.ThreadMXBean;
 import io.muster.game.Player;
 import io.muster.game.runner.Editions;
+import io.muster.node.time.RunClock;
 
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -187,12 +188,13 @@ public final class GameThread extends Thread
 
     /**
      * Stops and interrupts a game that sleeps or waits beyond its budget. Another thread calls this method. With the
-     * edition, the whole time of such a step counts as processor time.
+     * edition, the step's own time counts as processor time.
      *
      * @param elapsedNs  the duration of the step so far.
+     * @param ownNs      the same without the waits for a processor and for classes.
      * @param isSameStep false once this thread has begun another step.
      */
-    public void stopIfWaiting(final long elapsedNs, final BooleanSupplier isSameStep)
+    public void stopIfWaiting(final long elapsedNs, final long ownNs, final BooleanSupplier isSameStep)
     {
         synchronized (interruption)
         {
@@ -207,7 +209,7 @@ public final class GameThread extends Thread
             }
             final StackTraceElement[] stack = getStackTrace();
             if (stop == null && Stream.of(stack).noneMatch((it) -> it.getMethodName().equals("<clinit>")) &&
-                budget.isUsedUp(entryOf(stack, loader), hasStandby, hasEdition(loader) ? elapsedNs : 0, elapsedNs))
+                budget.isUsedUp(entryOf(stack, loader), hasStandby, hasEdition(loader) ? ownNs : 0, elapsedNs))
             {
                 final StepStopped error = new StepStopped(tooLong(elapsedNs));
                 error.setStackTrace(stack);
@@ -220,6 +222,12 @@ public final class GameThread extends Thread
                 interrupt();
             }
         }
+    }
+
+    /** As the other method, for a step whose whole time is its own. */
+    public void stopIfWaiting(final long elapsedNs, final BooleanSupplier isSameStep)
+    {
+        stopIfWaiting(elapsedNs, elapsedNs, isSameStep);
     }
 
     /** The copy of a jar may have been deleted under its loader, which must not end the node. */
@@ -313,7 +321,7 @@ public final class GameThread extends Thread
     /** Returns the reason to stop, or null. */
     private String measure()
     {
-        final long nowNs = System.nanoTime();
+        final long nowNs = RunClock.INSTANCE.nanoTime();
         final long bytes = THREADS.getCurrentThreadAllocatedBytes();
         if (stride == 0)
         {

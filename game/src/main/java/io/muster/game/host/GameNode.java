@@ -55,10 +55,10 @@ import io.muster.node.status.StatusPage;
 import io.muster.node.text.JarList;
 import io.muster.node.thread.NodeThreads;
 import io.muster.node.thread.ThreadSource;
+import io.muster.node.time.RunClock;
 import io.muster.node.version.VersionTransfer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemEpochClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 import java.security.SecureRandom;
 import java.util.List;
@@ -143,7 +143,7 @@ public final class GameNode implements Node
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final SaveThread saves = startSaves(threads, onFailure);
         final SpoolThread spool = startSpool(threads, saves.channel().hasRecovered(), onFailure);
-        final CrashQueue crashes = new CrashQueue(SystemNanoClock.INSTANCE, captureSettings.dir, game.jars);
+        final CrashQueue crashes = new CrashQueue(RunClock.INSTANCE, captureSettings.dir, game.jars);
         final HostLog log = new HostLog(System.err, game.dumpDir, "game-" + node.nodeId, crashes);
         final LoaderThreads loaders = resources.add(new LoaderThreads(game.loaders, game.instancesMax));
         final EventSender events = new EventSender(node.nodeId, game.eventRingBytes, SystemEpochClock.INSTANCE);
@@ -161,8 +161,8 @@ public final class GameNode implements Node
             log);
         saves.loadVersions(library);
         final GameHost host = new GameHost(game, gameTypes.types(), library, masterFiles(spool, threads),
-            SystemNanoClock.INSTANCE, counters, environment, serviceTools(threads));
-        host.checkRestores(checksRestores ? new RestoreChecks(SystemNanoClock.INSTANCE, loaders, log) : null);
+            RunClock.INSTANCE, counters, environment, serviceTools(threads));
+        host.checkRestores(checksRestores ? new RestoreChecks(RunClock.INSTANCE, loaders, log) : null);
         fatalFaults = new FatalFaults(crashes, (thread) -> host.workers().stream()
             .filter((worker) -> worker.roleName().equals(thread.getName()))
             .mapToLong(WorkerAgent::calledInstanceId).findFirst().orElse(loaders.instanceOf(thread)),
@@ -291,7 +291,7 @@ public final class GameNode implements Node
         }
         if (disk.exists() || gameTypes.types().stream().anyMatch(GameType::usesStore))
         {
-            spool.start(new StoreEnvironment(node.nodeId, disk, game.spoolBytesMax, SystemNanoClock.INSTANCE,
+            spool.start(new StoreEnvironment(node.nodeId, disk, game.spoolBytesMax, RunClock.INSTANCE,
                 SystemEpochClock.INSTANCE, GameNode::warn), counters, threads::wake, onFailure);
             resources.add(OpenFileWatch.start(List.of(disk.lockFile()), onFailure));
         }

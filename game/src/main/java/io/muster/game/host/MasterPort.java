@@ -2,6 +2,7 @@ package io.muster.game.host;
 
 import io.muster.node.link.LinkProtocol;
 import io.muster.node.link.MasterLink;
+import io.muster.node.time.RunClock;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -55,7 +56,7 @@ public interface MasterPort extends AutoCloseable
             @Override
             public boolean isLate(final long nowNs)
             {
-                return link.protocol().isMasterLate(nowNs);
+                return link.protocol().isMasterLate(nowNs) || RunClock.INSTANCE.isStarved();
             }
 
             @Override

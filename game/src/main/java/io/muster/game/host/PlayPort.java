@@ -3,6 +3,7 @@ package io.muster.game.host;
 import io.aeron.logbuffer.FragmentHandler;
 import io.muster.node.play.PlayPeers;
 import io.muster.node.play.TickPace;
+import io.muster.node.time.RunClock;
 import org.agrona.DirectBuffer;
 
 import java.util.function.BooleanSupplier;
@@ -64,7 +65,7 @@ public interface PlayPort extends AutoCloseable
             @Override
             public int poll(final FragmentHandler handler, final int fragmentLimit)
             {
-                return peers.poll(handler, fragmentLimit) + pace.poll(System.nanoTime(), isInboxEmpty);
+                return peers.poll(handler, fragmentLimit) + pace.poll(RunClock.INSTANCE.nanoTime(), isInboxEmpty);
             }
 
             @Override

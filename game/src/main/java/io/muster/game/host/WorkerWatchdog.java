@@ -6,6 +6,7 @@ import io.muster.game.output.BufferBudget;
 import io.muster.game.progress.WorkerProgress;
 import io.muster.game.report.HostListener;
 import io.muster.game.store.StoreChannel;
+import io.muster.node.time.RunClock;
 
 import java.util.concurrent.TimeUnit;
 
@@ -68,7 +69,8 @@ final class WorkerWatchdog
         {
             checkedNs = nowNs;
             // After a suspension of the whole process the interval says nothing about its workers, so it is capped.
-            final long countedNs = Math.min(elapsedNs, 2 * CHECK_NS);
+            final long countedNs =
+                Math.min(elapsedNs, 2 * CHECK_NS) / (RunClock.INSTANCE.isStarved() ? RunClock.STARVED_SLOWDOWN : 1);
             int lost = 0;
             for (int i = 0; i < workers.count(); i++)
             {
@@ -105,7 +107,8 @@ final class WorkerWatchdog
         worker.isInLongStep = stepNs[worker.index] > 0;
         if (worker.isInLongStep && stepNs[worker.index] < stuckMaxNs)
         {
-            progress.stopIfWaiting(step, stepNs[worker.index]);
+            progress.stopIfWaiting(
+                step, stepNs[worker.index], Math.min(stepNs[worker.index], ownNs[worker.index] + elapsedNs));
         }
     }
 
@@ -126,7 +129,8 @@ final class WorkerWatchdog
 
         final long beforeNs = idleNs[worker.index];
         idleNs[worker.index] += elapsedNs;
-        ownNs[worker.index] += worker.channel.progress().withoutWaitForProcessor(elapsedNs);
+        ownNs[worker.index] +=
+            worker.isStuck ? elapsedNs : worker.channel.progress().withoutWaitForProcessor(elapsedNs);
         if (!worker.isStuck && (ownNs[worker.index] >= STUCK_NS || idleNs[worker.index] >= stuckMaxNs))
         {
             setStuck(worker, true);

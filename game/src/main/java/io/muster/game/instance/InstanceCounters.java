@@ -88,7 +88,8 @@ public final class InstanceCounters
         packetsLate = counters.counter("packets_late_total", "packets dropped that belong to an earlier seat");
         ticks = counters.counter("ticks_total", "ticks of instances");
         ticksSkipped = counters.counter("ticks_skipped_total", "ticks of instances skipped because a worker was late");
-        masterLate = counters.counter("master_late", "1 while a command has waited a second for the master");
+        masterLate = counters.counter(
+            "master_late", "1 while a command has waited a second for the master, or a lone server is starved");
     }
 
     /** Returns the number of instances of a game type on all workers. */

@@ -3,8 +3,12 @@ package io.muster.game.progress;
 import io.muster.game.guard.GameThread;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * The number of a worker's duty cycles, and the instance that it is calling. The worker's thread writes them, and the
@@ -12,6 +16,10 @@ import java.util.function.LongSupplier;
  */
 public final class WorkerProgress
 {
+    private static final int FRAMES_MAX = 64;
+    private static final Set<String> LOADING_METHODS = Set.of("java.lang.ClassLoader.loadClass",
+        "java.lang.Class.forName", "java.lang.invoke.MethodHandleNatives.linkCallSite");
+
     private final AtomicLong cycles = new AtomicLong();
     private final AtomicLong steps = new AtomicLong();
     private final AtomicLong instanceId = new AtomicLong();
@@ -62,32 +70,65 @@ public final class WorkerProgress
     }
 
     /**
-     * Returns an interval without the time in which the worker has waited for a processor, or for the classes that
-     * other threads load while a whole server starts. A worker that is blocked in a system call is runnable too, but
-     * has not run at all.
+     * Returns an interval without the time in which the worker has waited for a processor or for classes.
+     * <p>
+     * The state RUNNABLE says little. A thread in that state that has not run is blocked if it is in a system call.
+     * Otherwise it waits for a processor, or inside the JVM for a class that another thread loads or initializes.
      */
     public long withoutWaitForProcessor(final long intervalNs)
     {
         final Thread worker = thread;
-        final Thread.State state = worker == null ? Thread.State.NEW : worker.getState();
-        if (state != Thread.State.RUNNABLE && state != Thread.State.BLOCKED)
+        if (worker == null)
         {
             return intervalNs;
         }
+        final Thread.State state = worker.getState();
+        if (state == Thread.State.TIMED_WAITING && instanceId() == 0)
+        {
+            return 0; // It sleeps between two cycles, or has been woken and has no processor yet.
+        }
+
+        final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         final long beforeNs = processorNs;
         final long classesBefore = classCount;
-        processorNs = ManagementFactory.getThreadMXBean().getThreadCpuTime(worker.getId());
+        processorNs = threads.getThreadCpuTime(worker.getId());
         classCount = loadedClasses.getAsLong();
         final long ranNs = Math.max(0, Math.min(intervalNs, processorNs - beforeNs));
-        return classCount > classesBefore || state == Thread.State.RUNNABLE && ranNs > 0 ? ranNs : intervalNs;
+        final boolean areClassesNew = classCount > classesBefore;
+        if (state == Thread.State.RUNNABLE && ranNs > 0 && !areClassesNew)
+        {
+            return ranNs;
+        }
+
+        final ThreadInfo info = threads.getThreadInfo(worker.getId(), FRAMES_MAX);
+        if (info == null)
+        {
+            return intervalNs;
+        }
+        final long lockOwner = info.getLockOwnerId();
+        if (loadsAClass(info) || lockOwner > 0 && loadsAClass(threads.getThreadInfo(lockOwner, FRAMES_MAX)))
+        {
+            return 0;
+        }
+        final boolean isDelayed = state == Thread.State.RUNNABLE ? areClassesNew || !info.isInNative() :
+            state == Thread.State.BLOCKED && areClassesNew;
+        return isDelayed ? ranNs : intervalNs;
     }
 
-    /** Stops a step, by its number, if its game waits beyond the budget. */
-    public void stopIfWaiting(final long step, final long elapsedNs)
+    /** A static initializer is code of the game, although the loader may have called it. */
+    private static boolean loadsAClass(final ThreadInfo infoOrNull)
+    {
+        return infoOrNull != null && Stream.of(infoOrNull.getStackTrace())
+            .takeWhile((frame) -> !frame.getMethodName().equals("<clinit>"))
+            .anyMatch((frame) -> LOADING_METHODS.contains(frame.getClassName() + "." + frame.getMethodName()));
+    }
+
+    /** Stops a step, by its number, if its game waits beyond the budget. See {@link GameThread#stopIfWaiting}. */
+    public void stopIfWaiting(final long step, final long elapsedNs, final long ownNs)
     {
         if (thread != null)
         {
-            thread.stopIfWaiting(elapsedNs, () -> steps() == step);
+            thread.stopIfWaiting(elapsedNs, ownNs, () -> steps() == step);
         }
     }
 

@@ -8,8 +8,8 @@ import io.muster.game.version.VersionLibrary;
 import io.muster.node.disk.StopReport;
 import io.muster.node.error.CodedException;
 import io.muster.node.status.Counters;
+import io.muster.node.time.RunClock;
 import org.agrona.ErrorHandler;
-import org.agrona.concurrent.SystemNanoClock;
 
 import java.nio.file.Path;
 import java.util.Set;
@@ -47,7 +47,7 @@ public final class SaveThread implements AutoCloseable
      */
     public void start(final Counters counters, final Runnable wakeOthers, final ErrorHandler onFailure)
     {
-        thread.start(new SaveAgent(channel, disk, jars, SEGMENT_BYTES, SystemNanoClock.INSTANCE, counters),
+        thread.start(new SaveAgent(channel, disk, jars, SEGMENT_BYTES, RunClock.INSTANCE, counters),
             wakeOthers, onFailure);
     }
 

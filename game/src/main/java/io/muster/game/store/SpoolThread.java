@@ -2,6 +2,7 @@ package io.muster.game.store;
 
 import io.muster.game.spool.DiskThread;
 import io.muster.node.status.Counters;
+import io.muster.node.time.RunClock;
 import org.agrona.ErrorHandler;
 
 import java.util.concurrent.TimeUnit;
@@ -49,8 +50,9 @@ public final class SpoolThread implements AutoCloseable
     /** Waits a bounded time until the store has confirmed the writes. The game agent must still run. */
     public void awaitSettled()
     {
-        final long deadlineNs = System.nanoTime() + STOP_WAIT_NS;
-        while (!channel.isSettled() && channel.hasWorldNodes && thread.isAlive() && System.nanoTime() - deadlineNs < 0)
+        final long deadlineNs = RunClock.INSTANCE.nanoTime() + STOP_WAIT_NS;
+        while (!channel.isSettled() && channel.hasWorldNodes && thread.isAlive() &&
+            RunClock.INSTANCE.nanoTime() - deadlineNs < 0)
         {
             LockSupport.parkNanos(STOP_POLL_NS);
         }

@@ -3,6 +3,8 @@ package io.muster.game.progress;
 import io.muster.game.guard.GameThread;
 import org.junit.jupiter.api.Test;
 
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -59,5 +61,48 @@ class WorkerProgressTest
             assertEquals(DAY_NS, progress.withoutWaitForProcessor(DAY_NS));
         }
         worker.join();
+    }
+
+    @Test
+    void shouldNotCountTheWaitInAClassLoaderThatMakesNoProgress() throws Exception
+    {
+        final CompletableFuture<Class<?>> loaded = new CompletableFuture<>();
+        final ClassLoader loader = new ClassLoader(null)
+        {
+            @Override
+            protected Class<?> findClass(final String name)
+            {
+                return loaded.join();
+            }
+        };
+
+        assertEquals(0, countedWhileWaiting(() -> loader.loadClass("Slow"), () -> loaded.complete(Object.class)));
+    }
+
+    @Test
+    void shouldCountTheWaitOfAGame() throws Exception
+    {
+        final CompletableFuture<Object> reply = new CompletableFuture<>();
+
+        assertEquals(DAY_NS, countedWhileWaiting(reply::join, () -> reply.complete("")));
+    }
+
+    private long countedWhileWaiting(final Callable<Object> step, final Runnable release) throws Exception
+    {
+        final Thread worker = new GameThread(new FutureTask<>(() ->
+        {
+            progress.startCycle();
+            progress.startCall(1);
+            return step.call();
+        }), null);
+        worker.start();
+        while (worker.getState() != Thread.State.WAITING)
+        {
+            Thread.yield();
+        }
+        final long countedNs = progress.withoutWaitForProcessor(DAY_NS);
+        release.run();
+        worker.join();
+        return countedNs;
     }
 }

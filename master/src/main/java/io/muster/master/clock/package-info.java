@@ -1,5 +1,5 @@
 /**
- * Comparison of this machine's wall clock with the timestamps of the log. The service's thread owns it. It only warns:
- * the engine never uses the wall clock.
+ * The timestamps of the log and this machine's wall clock, which the engine never uses. The service's thread owns the
+ * watch, which only warns. The thread of the consensus module owns the clock of a lone server.
  */
 package io.muster.master.clock;

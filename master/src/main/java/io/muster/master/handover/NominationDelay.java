@@ -1,5 +1,7 @@
 package io.muster.master.handover;
 
+import io.muster.node.time.RunClock;
+
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -23,7 +25,7 @@ public final class NominationDelay extends Random
 
     private volatile boolean isFirst;
     private transient LongSupplier electionTimeoutNs = () -> 2 * TimeUnit.SECONDS.toNanos(1);
-    private volatile long expiryNs = System.nanoTime();
+    private volatile long expiryNs = RunClock.INSTANCE.nanoTime();
 
     /** Sets the source of the current election timeout, before the first election. */
     public void relativeTo(final LongSupplier newElectionTimeoutNs)
@@ -31,14 +33,14 @@ public final class NominationDelay extends Random
         electionTimeoutNs = newElectionTimeoutNs;
     }
 
-    /** Makes this replica the first candidate until a time of {@link System#nanoTime}. */
+    /** Makes this replica the first candidate until a time of {@link RunClock}. */
     public void nominateFirst(final long untilNs)
     {
         isFirst = true;
         expiryNs = untilNs;
     }
 
-    /** Makes this replica the last candidate until a time of {@link System#nanoTime}. */
+    /** Makes this replica the last candidate until a time of {@link RunClock}. */
     public void nominateLast(final long untilNs)
     {
         isFirst = false;
@@ -48,13 +50,13 @@ public final class NominationDelay extends Random
     /** Makes the delay random again. */
     void reset()
     {
-        expiryNs = System.nanoTime();
+        expiryNs = RunClock.INSTANCE.nanoTime();
     }
 
     @Override
     public double nextDouble()
     {
-        if (System.nanoTime() - expiryNs >= 0)
+        if (RunClock.INSTANCE.nanoTime() - expiryNs >= 0)
         {
             return super.nextDouble();
         }

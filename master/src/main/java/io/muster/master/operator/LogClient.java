@@ -9,6 +9,7 @@ import io.muster.node.MonotonicEpochClock;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.MasterMembers;
 import io.muster.node.settings.MasterMembers.Member;
+import io.muster.node.time.RunClock;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -96,6 +97,7 @@ public final class LogClient
         session.aeron = Aeron.connect(new Aeron.Context()
             .aeronDirectoryName(aeronDir.toString())
             .epochClock(MonotonicEpochClock.INSTANCE)
+            .nanoClock(RunClock.INSTANCE)
             .errorHandler((ignored) -> {}));
         try
         {
@@ -127,12 +129,12 @@ public final class LogClient
             final DirectBuffer message, final int length, final EgressListener listener, final BooleanSupplier isDone)
         {
             replies = listener;
-            final long deadlineNs = System.nanoTime() + SEND_MAX_NS;
+            final long deadlineNs = RunClock.INSTANCE.nanoTime() + SEND_MAX_NS;
             boolean isReplied = false;
             try
             {
                 boolean isSent = false;
-                while (!isReplied && !isOutdated && System.nanoTime() - deadlineNs < 0)
+                while (!isReplied && !isOutdated && RunClock.INSTANCE.nanoTime() - deadlineNs < 0)
                 {
                     isSent = isSent || cluster.offer(message, 0, length) > 0;
                     LockSupport.parkNanos(POLL_NS);
@@ -155,7 +157,7 @@ public final class LogClient
                 close();
                 return;
             }
-            final long nowNs = System.nanoTime();
+            final long nowNs = RunClock.INSTANCE.nanoTime();
             usedNs = nowNs;
             idle.addFirst(this);
             CompletableFuture.delayedExecutor(IDLE_MAX_NS, TimeUnit.NANOSECONDS, Runnable::run).execute(() ->

@@ -6,6 +6,7 @@ import io.aeron.exceptions.AeronException;
 import io.muster.node.MonotonicEpochClock;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer.PageRequest;
+import io.muster.node.time.RunClock;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ public final class SnapshotRequests
         final Aeron.Context client = new Aeron.Context()
             .aeronDirectoryName(aeronDir.toString())
             .epochClock(MonotonicEpochClock.INSTANCE)
+            .nanoClock(RunClock.INSTANCE)
             .errorHandler((error) -> {});
         try (Aeron aeron = Aeron.connect(client))
         {
@@ -66,7 +68,7 @@ public final class SnapshotRequests
         {
             return PageReply.of(200, "follower\n");
         }
-        final long beganNs = System.nanoTime();
+        final long beganNs = RunClock.INSTANCE.nanoTime();
         if (unfinished.get() == 1 || !ClusterControl.ToggleState.SNAPSHOT.toggle(toggle))
         {
             return PageReply.of(200, "running\n");
@@ -74,7 +76,7 @@ public final class SnapshotRequests
         // The consensus module resets the toggle when commands continue.
         while (ClusterControl.ToggleState.get(toggle) == ClusterControl.ToggleState.SNAPSHOT)
         {
-            if (System.nanoTime() - beganNs > PAUSE_MAX_NS)
+            if (RunClock.INSTANCE.nanoTime() - beganNs > PAUSE_MAX_NS)
             {
                 return unknown();
             }
@@ -84,7 +86,7 @@ public final class SnapshotRequests
         {
             return unknown();
         }
-        return PageReply.of(200, "paused " + (System.nanoTime() - beganNs) + "\n");
+        return PageReply.of(200, "paused " + (RunClock.INSTANCE.nanoTime() - beganNs) + "\n");
     }
 
     private static PageReply unknown()

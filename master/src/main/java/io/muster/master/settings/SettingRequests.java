@@ -16,6 +16,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer.PageRequest;
+import io.muster.node.time.RunClock;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -77,7 +78,7 @@ public final class SettingRequests
      */
     public PageReply change(final PageRequest request)
     {
-        final long deadlineNs = System.nanoTime() + CATCH_UP_MAX_NS;
+        final long deadlineNs = RunClock.INSTANCE.nanoTime() + CATCH_UP_MAX_NS;
         while (true)
         {
             final SettingsInForce seen = inForce.get();
@@ -91,11 +92,11 @@ public final class SettingRequests
 
     private boolean awaitNewer(final SettingsInForce seen, final long deadlineNs)
     {
-        while (inForce.get() == seen && System.nanoTime() - deadlineNs < 0)
+        while (inForce.get() == seen && RunClock.INSTANCE.nanoTime() - deadlineNs < 0)
         {
             LockSupport.parkNanos(POLL_NS);
         }
-        return System.nanoTime() - deadlineNs < 0;
+        return RunClock.INSTANCE.nanoTime() - deadlineNs < 0;
     }
 
     /** Checks a request for {@link #change}, above all against the memory of this replica. Changes nothing. */

@@ -8,6 +8,7 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.muster.master.engine.snapshot.SnapshotException;
 import io.muster.master.engine.snapshot.SnapshotSink;
 import io.muster.master.engine.snapshot.SnapshotWriter;
+import io.muster.node.time.RunClock;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
@@ -74,6 +75,7 @@ public final class BackgroundSnapshot implements AutoCloseable
         final Aeron aeron = Aeron.connect(new Aeron.Context()
             .aeronDirectoryName(service.aeronDirectoryName())
             .epochClock(service.epochClock())
+            .nanoClock(RunClock.INSTANCE)
             .errorHandler(service.errorHandler()));
         return AeronArchive.connect(service.archiveContext().clone()
             .aeron(aeron)
@@ -100,7 +102,7 @@ public final class BackgroundSnapshot implements AutoCloseable
             otherWork.run();
         }
         counters.unfinished.setRelease(1);
-        beganNs = System.nanoTime();
+        beganNs = RunClock.INSTANCE.nanoTime();
         recorder = new SnapshotRecorder(connect, SnapshotRecording.of(publication, positions), ring);
         writer = state.apply((buffer, offset, length) -> append(SnapshotRecorder.RECORD, buffer, offset, length));
         thread = new Thread(recorder, "snapshot");
@@ -136,7 +138,7 @@ public final class BackgroundSnapshot implements AutoCloseable
             return 0;
         }
         recorder = null;
-        counters.onCompleted(System.nanoTime() - beganNs);
+        counters.onCompleted(RunClock.INSTANCE.nanoTime() - beganNs);
         return 1;
     }
 

@@ -9,6 +9,7 @@ import io.aeron.archive.status.RecordingPos;
 import io.aeron.exceptions.RegistrationException;
 import io.muster.master.engine.snapshot.SnapshotException;
 import io.muster.node.peer.Publications;
+import io.muster.node.time.RunClock;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.status.CountersReader;
@@ -141,10 +142,10 @@ final class SnapshotRecorder implements Runnable
 
     private void await(final String what, final BooleanSupplier isReached)
     {
-        final long startNs = System.nanoTime();
+        final long startNs = RunClock.INSTANCE.nanoTime();
         while (!isReached.getAsBoolean())
         {
-            if (System.nanoTime() - startNs > TIMEOUT_NS)
+            if (RunClock.INSTANCE.nanoTime() - startNs > TIMEOUT_NS)
             {
                 throw new SnapshotException("no snapshot was written, after waiting a minute for " + what);
             }

@@ -25,6 +25,12 @@ public interface Node extends AutoCloseable
         return true;
     }
 
+    /** True if no other process can replace this one. It then continues after a pause, which counts for no timeout. */
+    default boolean outlastsPauses()
+    {
+        return false;
+    }
+
     /** Returns the time for {@link #close}, after which the process is halted. */
     default int closeLimitS()
     {

@@ -7,6 +7,8 @@ import io.muster.node.log.LogFormat;
 import io.muster.node.log.NodeLog;
 import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.settings.Settings;
+import io.muster.node.time.PauseWatch;
+import io.muster.node.time.RunClock;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,7 +28,7 @@ import java.util.function.Function;
  * Prints one line {@code ready <kind> <id> ...} on standard output when the node is up, or one line {@code muster:
  * M0110 ...} on standard error. The exit status is 0 after a signal, else {@link ErrorCode#exitStatus}. A node that
  * does not close within {@link Node#closeLimitS} is halted, and one that was suspended for too long is halted at
- * once.
+ * once, unless it {@link Node#outlastsPauses}.
  */
 public final class NodeProcess
 {
@@ -40,9 +42,10 @@ public final class NodeProcess
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final NodeLog log = new NodeLog();
-    private final SuspensionWatch suspensionWatch = new SuspensionWatch(System.nanoTime());
 
     private OpenFileLimit openFiles;
+    /** Null before the start, and for a node that outlasts pauses. */
+    private volatile SuspensionWatch suspensionWatch;
     private volatile Node running;
     private volatile boolean isReady;
 
@@ -61,8 +64,6 @@ public final class NodeProcess
         // Before the first host is resolved. A master may return with another address and the same name.
         Security.setProperty("networkaddress.cache.ttl", ADDRESS_CACHE_S);
         Security.setProperty("networkaddress.cache.negative.ttl", ADDRESS_CACHE_S);
-        // Before the settings are read, since classes may load for seconds on a busy machine.
-        suspensionWatch.start(this::onFailure);
         try
         {
             final NodeArguments arguments = NodeArguments.parse(args);
@@ -90,6 +91,7 @@ public final class NodeProcess
                 openFiles = OpenFileLimit.ofThisProcess();
                 openFiles.warn(node.socketDemand(), System.err::println);
                 running = node;
+                watchPauses(node);
                 Thread.setDefaultUncaughtExceptionHandler(this::onUncaught);
                 Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "shutdown"));
                 if (arguments.stopsWithParent())
@@ -117,6 +119,19 @@ public final class NodeProcess
         log.start(arguments.printsSettings() ? LogFormat.PLAIN : format);
 
         return settings;
+    }
+
+    private void watchPauses(final Node node)
+    {
+        if (node.outlastsPauses())
+        {
+            PauseWatch.start((line) -> startDaemon(() -> System.err.println(line), "pause-report"));
+        }
+        else
+        {
+            suspensionWatch = new SuspensionWatch(System.nanoTime());
+            suspensionWatch.start(this::onFailure);
+        }
     }
 
     private void runUntilStopped(final Node node) throws InterruptedException
@@ -209,7 +224,7 @@ public final class NodeProcess
      */
     private void fail(final Throwable thrown)
     {
-        final CodedException suspension = suspensionWatch.failure(System.nanoTime());
+        final CodedException suspension = suspensionWatch == null ? null : suspensionWatch.failure(System.nanoTime());
         final Throwable cause = suspension == null ? thrown : suspension;
         if (failure.compareAndSet(null, cause))
         {
@@ -253,7 +268,7 @@ public final class NodeProcess
     {
         try
         {
-            if (!closed.await(running.closeLimitS(), TimeUnit.SECONDS))
+            if (!awaitClosed())
             {
                 System.err.println("muster: the node did not close within " + running.closeLimitS() + " s");
             }
@@ -270,6 +285,20 @@ public final class NodeProcess
         {
             Runtime.getRuntime().halt(exitStatus());
         }
+    }
+
+    /** Returns false after the node's limit. A pause must not take the time in which a server saves its games. */
+    private boolean awaitClosed() throws InterruptedException
+    {
+        final long deadlineNs = RunClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(running.closeLimitS());
+        while (!closed.await(deadlineNs - RunClock.INSTANCE.nanoTime(), TimeUnit.NANOSECONDS))
+        {
+            if (RunClock.INSTANCE.nanoTime() - deadlineNs >= 0)
+            {
+                return false;
+            }
+        }
+        return true;
     }
 
     private int exitStatus()

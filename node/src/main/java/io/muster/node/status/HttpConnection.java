@@ -1,6 +1,7 @@
 package io.muster.node.status;
 
 import io.muster.node.status.HttpPageServer.PageReply;
+import io.muster.node.time.RunClock;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -36,7 +37,7 @@ final class HttpConnection
     {
         this.socket = socket;
         limitNs = TimeUnit.MILLISECONDS.toNanos(limitMs);
-        deadlineNs = System.nanoTime() + limitNs;
+        deadlineNs = RunClock.INSTANCE.nanoTime() + limitNs;
     }
 
     void serve(final RequestHandler handler)
@@ -73,7 +74,7 @@ final class HttpConnection
     private synchronized void endHandling()
     {
         isHandling = false;
-        deadlineNs = System.nanoTime() + limitNs;
+        deadlineNs = RunClock.INSTANCE.nanoTime() + limitNs;
     }
 
     private void write(final PageReply reply, final boolean hasBody) throws IOException

@@ -4,6 +4,7 @@ import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.machine.Preflight;
 import io.muster.node.status.HttpConnection.RequestHandler;
+import io.muster.node.time.RunClock;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -139,7 +140,7 @@ final class HttpListener implements AutoCloseable
 
     private synchronized void closeLate(final Runnable onUnfinished)
     {
-        final long nowNs = System.nanoTime();
+        final long nowNs = RunClock.INSTANCE.nanoTime();
         while (closeFirst((connection) -> connection.closeIfLate(nowNs)))
         {
             onUnfinished.run();

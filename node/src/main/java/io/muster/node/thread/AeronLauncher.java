@@ -17,6 +17,7 @@ import io.muster.node.name.HostAddresses;
 import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.ThreadMode;
+import io.muster.node.time.RunClock;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -102,6 +103,7 @@ public final class AeronLauncher
             .nameResolver(new DriverNameResolver(HostAddresses.SYSTEM))
             .timerIntervalNs(settings.driverTimerNs)
             .epochClock(MonotonicEpochClock.INSTANCE)
+            .nanoClock(RunClock.INSTANCE)
             .errorHandler(survivingShortage(directory, onFailure))
             .terminationHook(() -> onFailure.onError(
                 new CodedException(ErrorCode.DRIVER_LOST, "the media driver was terminated")));
@@ -130,6 +132,7 @@ public final class AeronLauncher
         return new Aeron.Context()
             .aeronDirectoryName(settings.aeronDir.toString())
             .epochClock(MonotonicEpochClock.INSTANCE)
+            .nanoClock(RunClock.INSTANCE)
             .errorHandler(new FatalErrorFilter(onFailure, System.err, true));
     }
 

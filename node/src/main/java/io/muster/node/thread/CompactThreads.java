@@ -5,6 +5,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.settings.NodeSettings;
+import io.muster.node.time.RunClock;
 import io.muster.node.watch.ThreadWatch;
 import io.muster.node.watch.WatchedThread;
 import org.agrona.CloseHelper;
@@ -14,7 +15,6 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.nio.TransportPoller;
 
 import java.nio.MappedByteBuffer;
@@ -57,7 +57,7 @@ final class CompactThreads implements NodeThreads
     {
         this.settings = settings;
         this.onFailure = onFailure;
-        sockets = new DriverSockets(new SleepLimit(SystemNanoClock.INSTANCE, settings.idleMaxNs));
+        sockets = new DriverSockets(new SleepLimit(RunClock.INSTANCE, settings.idleMaxNs));
         // The duty cycle wakes the others itself, since most datagrams do not concern them.
         final WakeableIdleStrategy idleStrategy =
             new WakeableIdleStrategy(new WakeGroup(), sockets, sockets.sleepLimit, ANY_WORK);

@@ -1,5 +1,6 @@
 package io.muster.node.watch;
 
+import io.muster.node.time.RunClock;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.util.HashMap;
@@ -36,7 +37,7 @@ public final class ThreadWatch
     /** Returns the longest duty cycle of each running thread by its name, in the last seconds, up to a minute. */
     public Map<String, Long> longestCyclesNs(final int windowS)
     {
-        final long nowNs = System.nanoTime();
+        final long nowNs = RunClock.INSTANCE.nanoTime();
         return threads.stream().filter((it) -> it.thread() != null && it.thread().isAlive()).collect(
             Collectors.toMap((it) -> it.thread().getName(), (it) -> it.timer().longestNs(nowNs, windowS), Math::max));
     }
@@ -44,7 +45,7 @@ public final class ThreadWatch
     /** Returns a sentence about a thread that hangs, or null. */
     public String problem()
     {
-        return problem(System.nanoTime());
+        return problem(RunClock.INSTANCE.nanoTime());
     }
 
     String problem(final long nowNs)

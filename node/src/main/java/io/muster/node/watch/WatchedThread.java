@@ -1,5 +1,7 @@
 package io.muster.node.watch;
 
+import io.muster.node.time.PauseWatch;
+import io.muster.node.time.RunClock;
 import org.agrona.concurrent.IdleStrategy;
 
 /** An idle strategy that records the time of each duty cycle of its thread. */
@@ -7,7 +9,7 @@ public final class WatchedThread implements IdleStrategy
 {
     /** A thread may use several idle strategies, and each of them ends its cycle. */
     private static final ThreadLocal<CycleTimer> TIMERS =
-        ThreadLocal.withInitial(() -> new CycleTimer(System.nanoTime()));
+        ThreadLocal.withInitial(() -> new CycleTimer(RunClock.INSTANCE.nanoTime()));
 
     private final IdleStrategy idleStrategy;
     private CycleTimer timer;
@@ -26,7 +28,7 @@ public final class WatchedThread implements IdleStrategy
         cycled();
         timer.end(cycledNs);
         idleStrategy.idle(workCount);
-        timer.begin(workCount > 0 ? cycledNs : System.nanoTime());
+        timer.begin(workCount > 0 ? cycledNs : RunClock.INSTANCE.nanoTime());
     }
 
     @Override
@@ -35,7 +37,7 @@ public final class WatchedThread implements IdleStrategy
         cycled();
         timer.end(cycledNs);
         idleStrategy.idle();
-        timer.begin(System.nanoTime());
+        timer.begin(RunClock.INSTANCE.nanoTime());
     }
 
     @Override
@@ -51,8 +53,9 @@ public final class WatchedThread implements IdleStrategy
         {
             timer = TIMERS.get();
             thread = Thread.currentThread();
+            PauseWatch.addCurrentThread();
         }
-        cycledNs = System.nanoTime();
+        cycledNs = RunClock.INSTANCE.nanoTime();
     }
 
     /** Returns the thread, or null before its first duty cycle. */

@@ -7,6 +7,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.node.chat.ChatAllowance;
 import io.muster.node.limit.RateLimit;
+import io.muster.node.time.RunClock;
 import io.muster.session.feature.CycleClock;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
@@ -60,7 +61,8 @@ public final class SenderRates implements Feature
      */
     boolean admit(final Player player, final long callId, final long messageId, final long contentHash)
     {
-        final long nowNs = clock.nanoTime();
+        // Players also write while the server does not run.
+        final long nowNs = clock.nanoTime() + RunClock.INSTANCE.pausedNs();
         ChatSender sender = bySlot.get(player.slot());
         if (sender == null)
         {

@@ -6,6 +6,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Preflight;
 import io.muster.node.play.TickPace;
 import io.muster.node.status.Counters;
+import io.muster.node.time.RunClock;
 import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.datagram.DatagramPort;
 import io.muster.session.frame.BatchClock;
@@ -36,7 +37,6 @@ import io.netty.util.concurrent.EventExecutor;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ public final class Gateway implements AutoCloseable
         final Overload overload = new Overload(settings.lateMaxNs > 0);
         eventLoops = new FairEventLoops(settings.eventLoops,
             (executor) -> addReader(new GatheringIoHandler(NioIoHandler.newFactory().newHandler(executor),
-            SystemNanoClock.INSTANCE, settings.gatherNs, pace.addReader(), inbound, overload)));
+            RunClock.INSTANCE, settings.gatherNs, pace.addReader(), inbound, overload)));
         pace.setInbound(inbound::isEmpty);
         final GatewayErrorHandler errors = new GatewayErrorHandler(gatewayCounters, onFailure, onBug);
         datagrams =
@@ -201,8 +201,8 @@ public final class Gateway implements AutoCloseable
     {
         closePorts();
         CloseHelper.close(certificate);
-        final long deadlineNs = System.nanoTime() + settings.lingerNs;
-        while (gatewayCounters.connections.get() > 0 && System.nanoTime() - deadlineNs < 0)
+        final long deadlineNs = RunClock.INSTANCE.nanoTime() + settings.lingerNs;
+        while (gatewayCounters.connections.get() > 0 && RunClock.INSTANCE.nanoTime() - deadlineNs < 0)
         {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }

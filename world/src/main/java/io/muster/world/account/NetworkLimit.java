@@ -27,6 +27,9 @@ final class NetworkLimit
     private final RefusalCode code;
     private final EpochClock clock;
 
+    private long wallMs;
+    private long elapsedNs;
+
     /** @param eventsMax 0 for no limit. */
     NetworkLimit(final int eventsMax, final RefusalCode code, final EpochClock clock)
     {
@@ -46,7 +49,7 @@ final class NetworkLimit
     synchronized void check(final Caller call)
     {
         final long nowMs = clock.time();
-        final long waitNs = limit.waitNs(networkOf(call), TimeUnit.MILLISECONDS.toNanos(nowMs));
+        final long waitNs = limit.waitNs(networkOf(call), elapsedNs(nowMs));
         if (waitNs > 0)
         {
             throw new AccountRefusal(code, nowMs + TimeUnit.NANOSECONDS.toMillis(waitNs - 1) + 1, "");
@@ -62,7 +65,7 @@ final class NetworkLimit
     {
         if (counted.add(requestOf(call, contents)))
         {
-            limit.take(networkOf(call), TimeUnit.MILLISECONDS.toNanos(clock.time()), 1);
+            limit.take(networkOf(call), elapsedNs(clock.time()), 1);
             trim(counted);
         }
     }
@@ -75,6 +78,14 @@ final class NetworkLimit
             check(call);
             count(call, contents);
         }
+    }
+
+    /** Leaves out each step back of the wall clock, which would use up the limits for its whole length. */
+    private long elapsedNs(final long nowMs)
+    {
+        elapsedNs += TimeUnit.MILLISECONDS.toNanos(Math.max(0, nowMs - wallMs));
+        wallMs = nowMs;
+        return elapsedNs;
     }
 
     static long networkOf(final Caller call)

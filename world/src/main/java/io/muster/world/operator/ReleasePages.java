@@ -7,6 +7,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.node.time.RunClock;
 import io.muster.world.account.AccountOperations;
 import io.muster.world.store.Document;
 import io.muster.world.store.ListKey;
@@ -86,8 +87,9 @@ public record ReleasePages(AccountOperations accounts, Store store)
             .collect(Collectors.toSet());
         final List<Long> ids = sampledAccounts();
         final ObjectNode reply = JSON.createObjectNode();
-        final long endNs = System.nanoTime() + STAGE_NS_MAX;
-        for (int i = 0, bytes = 0; i < ids.size() && bytes < SAMPLED_BYTES_MAX && System.nanoTime() - endNs < 0; i++)
+        final long endNs = RunClock.INSTANCE.nanoTime() + STAGE_NS_MAX;
+        for (int i = 0, bytes = 0; i < ids.size() && bytes < SAMPLED_BYTES_MAX &&
+            RunClock.INSTANCE.nanoTime() - endNs < 0; i++)
         {
             final long id = ids.get(i);
             final OwnerState state =
@@ -108,9 +110,9 @@ public record ReleasePages(AccountOperations accounts, Store store)
     private List<Long> sampledAccounts()
     {
         final TreeMap<Long, Long> byHash = new TreeMap<>();
-        final long endNs = System.nanoTime() + STAGE_NS_MAX;
+        final long endNs = RunClock.INSTANCE.nanoTime() + STAGE_NS_MAX;
         List<Long> page = List.of(0L);
-        while (!page.isEmpty() && System.nanoTime() - endNs < 0)
+        while (!page.isEmpty() && RunClock.INSTANCE.nanoTime() - endNs < 0)
         {
             page = OperatorPages.await(accounts.ids(page.get(page.size() - 1), SAMPLED_ACCOUNTS_MAX));
             page.forEach((id) -> byHash.put(TextHash.mix(id), id));

@@ -3,6 +3,7 @@ package io.muster.world.sql;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.time.RunClock;
 import org.sqlite.BusyHandler;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
@@ -44,9 +45,9 @@ final class SqliteFile
         @Override
         protected int callback(final int attempts)
         {
-            sinceNs = attempts == 0 ? System.nanoTime() : sinceNs;
+            sinceNs = attempts == 0 ? RunClock.INSTANCE.nanoTime() : sinceNs;
             LockSupport.parkNanos(POLL_NS);
-            return System.nanoTime() - sinceNs < TimeUnit.MILLISECONDS.toNanos(BUSY_MS) ? 1 : 0;
+            return RunClock.INSTANCE.nanoTime() - sinceNs < TimeUnit.MILLISECONDS.toNanos(BUSY_MS) ? 1 : 0;
         }
     }
 

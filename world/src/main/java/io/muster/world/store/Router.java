@@ -2,6 +2,7 @@ package io.muster.world.store;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.SlotTable;
+import io.muster.node.time.RunClock;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -29,7 +30,7 @@ final class Router implements AutoCloseable
 
     <T> CompletableFuture<T> submit(final Operation<T> operation)
     {
-        operation.queuedNs = System.nanoTime();
+        operation.queuedNs = RunClock.INSTANCE.nanoTime();
         final Lanes.Admission admission = lanes.add(operation);
         if (admission == Lanes.Admission.FIRST)
         {
@@ -61,7 +62,7 @@ final class Router implements AutoCloseable
 
     private void pause(final Operation<?> operation)
     {
-        if (System.nanoTime() - operation.queuedNs > PAUSED_NS_MAX)
+        if (RunClock.INSTANCE.nanoTime() - operation.queuedNs > PAUSED_NS_MAX)
         {
             onAway(operation);
             return;

@@ -1,6 +1,7 @@
 package io.muster.world.store;
 
 import io.muster.node.error.ErrorCode;
+import io.muster.node.time.RunClock;
 import io.muster.world.sql.DatabaseException;
 import io.muster.world.sql.DatabaseUrl;
 import io.muster.world.sql.PartialOutage;
@@ -28,6 +29,7 @@ final class Shard implements AutoCloseable
     private static final int READ_WEIGHT = 8;
     private static final int ERASERS = 2;
     private static final long CLOSE_MS_MAX = 2_000;
+    private static final long NOTICED_PAUSE_MS = 5_000;
 
     final int number;
     final DatabaseUrl url;
@@ -48,6 +50,8 @@ final class Shard implements AutoCloseable
     private volatile Availability availability = Availability.OPENING;
     private volatile String problem;
     private volatile long reachableSinceMs;
+    /** The difference between the wall clock and the time in which the process has run. */
+    private volatile long skewMs;
     private volatile boolean hasWritten;
 
     /** Operations wait while a shard is opened for the first time, and fail at once while it is away or closed. */
@@ -219,8 +223,9 @@ final class Shard implements AutoCloseable
             return;
         }
         final long nowMs = clock.time();
+        noticePause(nowMs);
         group.forEach((operation) -> operation.start(nowMs, reachableSinceMs));
-        final long startNs = System.nanoTime();
+        final long startNs = RunClock.INSTANCE.nanoTime();
         try
         {
             backend.run(group, group.get(0).kind.isWrite());
@@ -230,7 +235,7 @@ final class Shard implements AutoCloseable
             onFailed(group, ex);
             return;
         }
-        final long databaseNs = System.nanoTime() - startNs;
+        final long databaseNs = RunClock.INSTANCE.nanoTime() - startNs;
         statistics.groups.increment();
         if (group.get(0).kind.hasChanges())
         {
@@ -246,6 +251,17 @@ final class Shard implements AutoCloseable
             statistics.record(operation.kind, operation.resultName(), startNs - operation.queuedNs, databaseNs);
             log.onDone(number, operation, startNs - operation.queuedNs, databaseNs);
             router.onDone(operation, false);
+        }
+    }
+
+    /** No holder could save while a lone server did not run, so the wait for each holder begins again. */
+    private void noticePause(final long nowMs)
+    {
+        final long newSkewMs = nowMs - TimeUnit.NANOSECONDS.toMillis(RunClock.INSTANCE.nanoTime());
+        if (RunClock.INSTANCE.skipsPauses() && Math.abs(newSkewMs - skewMs) >= NOTICED_PAUSE_MS)
+        {
+            reachableSinceMs = nowMs;
+            skewMs = newSkewMs;
         }
     }
 
@@ -304,12 +320,12 @@ final class Shard implements AutoCloseable
     {
         stop();
         workers.forEach(Thread::interrupt);
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MS_MAX);
+        final long deadlineNs = RunClock.INSTANCE.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MS_MAX);
         try
         {
             for (final Thread worker : workers)
             {
-                TimeUnit.NANOSECONDS.timedJoin(worker, deadlineNs - System.nanoTime());
+                TimeUnit.NANOSECONDS.timedJoin(worker, deadlineNs - RunClock.INSTANCE.nanoTime());
             }
         }
         catch (final InterruptedException ex)

@@ -1,0 +1,88 @@
+package io.muster.node.time;
+
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The clock of all timeouts, leases and ticks of a node, those of Aeron included. It is the monotonic clock of the
+ * system, but on a lone server it stands still while the process does not run. Reading it allocates nothing.
+ * <p>
+ * After a pause, any thread may be the first to run, and none of them may see the jump. So the clock does not look for
+ * pauses: it never passes a limit, which {@link PauseWatch} moves ahead as long as the process runs.
+ */
+public final class RunClock implements NanoClock
+{
+    /** The clock of this process. */
+    public static final RunClock INSTANCE = new RunClock(SystemNanoClock.INSTANCE);
+
+    /** While a server is starved, the waits that would cost a player or a game take so many times as long. */
+    public static final int STARVED_SLOWDOWN = 10;
+
+    /** The distance of the limit, and so the longest part of a pause that counts. */
+    static final long LEAD_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final NanoClock system;
+    private volatile long pausedNs;
+    private volatile long limitNs;
+    private volatile boolean skipsPauses;
+    private volatile boolean isStarved;
+
+    RunClock(final NanoClock system)
+    {
+        this.system = system;
+    }
+
+    /** Returns a time that never goes back. It must not be compared with {@link System#nanoTime}. */
+    @Override
+    public long nanoTime()
+    {
+        if (!skipsPauses)
+        {
+            return system.nanoTime();
+        }
+
+        // In the reverse order of the writes, so that a new limit never meets an old sum of pauses.
+        final long knownLimitNs = limitNs;
+        final long knownPausedNs = pausedNs;
+        final long nowNs = system.nanoTime() - knownPausedNs;
+
+        return nowNs - knownLimitNs > 0 ? knownLimitNs : nowNs;
+    }
+
+    /** True if this process is a lone server, whose clock leaves out pauses. */
+    public boolean skipsPauses()
+    {
+        return skipsPauses;
+    }
+
+    /** Returns the time that the clock has left out so far. */
+    public long pausedNs()
+    {
+        return pausedNs;
+    }
+
+    /** True while a lone server gets a small part of the processor time that it needs, and just after a pause. */
+    public boolean isStarved()
+    {
+        return isStarved;
+    }
+
+    /** Continues from the limit if the clock has reached it, and moves the limit ahead. */
+    void extend()
+    {
+        final long systemNs = system.nanoTime();
+        if (skipsPauses && systemNs - pausedNs - limitNs > 0)
+        {
+            pausedNs = systemNs - limitNs;
+        }
+        limitNs = systemNs - pausedNs + LEAD_NS;
+        skipsPauses = true;
+    }
+
+    void setStarved(final boolean isNowStarved)
+    {
+        isStarved = isNowStarved;
+    }
+}
