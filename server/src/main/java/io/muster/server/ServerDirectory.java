@@ -6,6 +6,7 @@ import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.operations.local.BackgroundCluster;
+import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.HostsFile;
 import io.muster.operations.local.ServerPlan;
 import org.agrona.CloseHelper;
@@ -123,6 +124,7 @@ final class ServerDirectory implements AutoCloseable
         {
             lock();
         }
+        FileTrees.delete(ServerBuffers.in(plan.data()));
     }
 
     private void lock() throws IOException

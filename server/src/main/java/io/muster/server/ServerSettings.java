@@ -1,5 +1,6 @@
 package io.muster.server;
 
+import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
 import io.muster.node.settings.StatusSettings;
@@ -65,6 +66,7 @@ final class ServerSettings
     private final Map<String, String> defaults = new HashMap<>(DEFAULTS);
     private final boolean isCapturing;
     private final String jars;
+    private final Path buffers;
 
     ServerSettings(final Settings given, final ServerOptions options)
     {
@@ -72,6 +74,8 @@ final class ServerSettings
         final int memberId = given.count("master.memberId", 0, 0, 9_999, "id of this server in master.members");
         plan = new ServerPlan(options.data(), given.commaSeparated("master.members",
             memberId + "=127.0.0.1:" + options.firstPort(), "id=host:firstPort of each server"), memberId);
+        ScratchDirectory.keepIn(plan.data().resolve("tmp"));
+        buffers = ServerBuffers.folder(plan.node(ProcessKind.MASTER).aeron().getParent(), plan.data());
         status = new StatusSettings(
             Endpoint.withoutBrackets(given.text("node.statusHost", "127.0.0.1", "address of the server's probes")),
             given.count("node.statusPort", plan.statusPort(), 1, 65_535, "HTTP port of the probes and of /metrics"),
@@ -136,10 +140,8 @@ final class ServerSettings
         final Map<String, String> fixed = plan.settings(kind);
         final Map<String, String> ofKind = new HashMap<>(defaults);
         fixed.remove("session.playerHost");
-        if (kind != ProcessKind.MASTER)
-        {
-            fixed.put("node.aeronDir", plan.node(ProcessKind.SESSION).aeron().toString());
-        }
+        final Path aeron = plan.node(kind == ProcessKind.MASTER ? kind : ProcessKind.SESSION).aeron();
+        fixed.put("node.aeronDir", buffers.resolve(aeron.getFileName()).toString());
         if (plan.serverCount() > 1)
         {
             // Each server would have a store of its own, so these have no default.

@@ -12,17 +12,25 @@ import java.nio.file.Path;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static java.nio.file.attribute.PosixFilePermissions.asFileAttribute;
+import static java.nio.file.attribute.PosixFilePermissions.fromString;
 
 /**
  * A directory for the temporary files that live as long as their process, such as copies of jars and native libraries.
  * A killed process cannot delete its files, so each process deletes the directories whose lock is free.
+ * <p>
+ * The system deletes old files of its temporary directory, also while a process needs them. So a node that has a
+ * directory for its data keeps these files there.
  */
 public final class ScratchDirectory implements AutoCloseable
 {
     private static final String PREFIX = "muster-scratch-";
     private static final String LOCK = "lock";
 
-    private static ScratchDirectory ofProcess;
+    private static ScratchDirectory inSystem;
+    private static ScratchDirectory inData;
+    private static Path dataParent;
+    private static boolean mayUseData;
 
     final Path path;
     private final FileChannel lock;
@@ -42,21 +50,64 @@ public final class ScratchDirectory implements AutoCloseable
         }
     }
 
-    /** Returns the directory of this process. If that cannot be made, it is the system's temporary directory. */
+    /** Lets {@link #keepIn} take effect. A process that only prints settings, or that runs tests, never calls this. */
+    public static synchronized void allowData()
+    {
+        mayUseData = true;
+    }
+
+    /** Names the place for {@link #ofThisProcess}, and creates nothing. Only the first call of a process counts. */
+    public static synchronized void keepIn(final Path parent)
+    {
+        if (mayUseData && dataParent == null)
+        {
+            dataParent = parent.toAbsolutePath();
+        }
+    }
+
+    /** Deletes what earlier processes have left in the place of {@link #keepIn}. */
+    public static synchronized void deleteLeftovers()
+    {
+        if (dataParent != null && Files.isDirectory(dataParent))
+        {
+            ofThisProcess();
+        }
+    }
+
+    /** Returns the directory of this process. Without a usable place in the data, it is {@link #ofSystem}. */
     public static synchronized Path ofThisProcess()
     {
+        inData = dataParent == null ? null : renewed(inData, dataParent);
+        return inData == null ? ofSystem() : inData.path;
+    }
+
+    /**
+     * Returns a directory of this process in the system's temporary directory, or else that directory itself. It suits
+     * native libraries, which a process opens only once, and which the disk of the data may not be allowed to execute.
+     */
+    public static synchronized Path ofSystem()
+    {
         final Path parent = Path.of(System.getProperty("java.io.tmpdir"));
+        inSystem = renewed(inSystem, parent);
+        return inSystem == null ? parent : inSystem.path;
+    }
+
+    /** Returns a directory as long as its lock exists, and otherwise a new one, or null. The parents are private. */
+    private static ScratchDirectory renewed(final ScratchDirectory present, final Path parent)
+    {
         try
         {
-            if (ofProcess == null || !Files.exists(ofProcess.path))
+            if (present != null && Files.exists(present.path.resolve(LOCK)))
             {
-                ofProcess = new ScratchDirectory(parent);
+                return present;
             }
-            return ofProcess.path;
+            return new ScratchDirectory(parent.getFileSystem().supportedFileAttributeViews().contains("posix") ?
+                DurableFiles.createDirectories(parent, asFileAttribute(fromString("rwx------"))) :
+                DurableFiles.createDirectories(parent));
         }
         catch (final IOException ex)
         {
-            return parent;
+            return null;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.muster.node.version;
 
 import io.muster.codecs.Keyword;
+import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.ErrorCode;
 
 import java.io.File;
@@ -73,7 +74,7 @@ public record VersionFile(long version, boolean isBundle)
         File scratch = null;
         try
         {
-            scratch = File.createTempFile("muster-version-", ".jar");
+            scratch = File.createTempFile("muster-version-", ".jar", ScratchDirectory.ofThisProcess().toFile());
             return task.run(scratch.toPath());
         }
         catch (final IOException | UncheckedIOException ex)

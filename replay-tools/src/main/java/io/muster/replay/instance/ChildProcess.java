@@ -2,6 +2,7 @@ package io.muster.replay.instance;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.JvmCommandLine;
@@ -38,7 +39,7 @@ final class ChildProcess
     {
         try
         {
-            final Path temporary = Files.createTempDirectory("muster-replay-");
+            final Path temporary = Files.createTempDirectory(ScratchDirectory.ofThisProcess(), "muster-replay-");
             process = new ProcessBuilder(JvmCommandLine.command(mainClass, JvmCommandLine.quickStart(Stream.concat(
                 Stream.of("-Xms16m", HEAP, "-Djava.io.tmpdir=" + temporary), Stream.of(flags)).toArray(String[]::new))))
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();

@@ -2,6 +2,7 @@ package io.muster.replay.instance;
 
 import io.muster.codecs.CaptureWay;
 import io.muster.node.capture.CaptureReader;
+import io.muster.node.disk.ScratchDirectory;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -48,7 +49,7 @@ final class JournalCopies implements AutoCloseable
 
     JournalCopies() throws IOException
     {
-        directory = Files.createTempDirectory("muster-check-");
+        directory = Files.createTempDirectory(ScratchDirectory.ofThisProcess(), "muster-check-");
     }
 
     /** Chooses instances of some games. It reads further back only while it has too few, and the time has not ended. */
