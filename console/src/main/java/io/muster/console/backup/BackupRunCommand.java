@@ -61,6 +61,9 @@ final class BackupRunCommand implements Callable<Integer>
         description = "match.ratingFile of a match node (default without --config: those in the data directory)")
     private Path ratingFile;
 
+    @Option(names = "--compress", description = "store the log, the databases and the ratings as gzip files")
+    private boolean isCompressed;
+
     @Option(names = "--json", description = "print the description of the backup as JSON")
     private boolean isJson;
 
@@ -75,7 +78,7 @@ final class BackupRunCommand implements Callable<Integer>
         cluster.run(OperationKind.BACKUP, (phase) ->
         {
             final Path backup = new BackupRun(settingsFile, backups.folder(), store, ratings,
-                spec.root().version()[0], phase.andThen(this::printPhase)).run();
+                spec.root().version()[0], phase.andThen(this::printPhase)).compressed(isCompressed).run();
             print(out, backup);
             return "backup " + backup.getFileName();
         });

@@ -142,7 +142,7 @@ public final class RestoreCommand implements MusterCommand
             store.ifPresent((target) -> target.write(out));
             if (!storeChoice.isLeftOut)
             {
-                RatingFiles.in(backup).restoreInto(into, out);
+                RatingFiles.ofBackup(backup).restoreInto(into, out);
             }
             out.println("The new cluster has the history " + Long.toHexString(history.id()) + ".");
             out.println("Next: make each directory master.dir of its master, and start all masters. " +

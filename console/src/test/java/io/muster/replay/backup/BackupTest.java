@@ -61,6 +61,7 @@ class BackupTest
 
     private static Path backup;
     private static Path withStore;
+    private static Path compressed;
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -68,7 +69,7 @@ class BackupTest
     @BeforeAll
     static void make() throws IOException, SQLException
     {
-        backup = make("2026-12-24T120000Z", COMMANDS, null);
+        backup = make(folder.resolve("2026-12-24T120000Z"), COMMANDS, null, false);
         final StoreFiles store = StoreFiles.in(folder);
         setCoins(store.dir(), 5);
         try (RatingFile ratings = new RatingFile(folder.resolve(RATINGS), Assertions::fail, Assertions::fail))
@@ -76,7 +77,8 @@ class BackupTest
             ratings.load(new HashMap<>());
             ratings.save(1, Map.of(7L, Rating.NEW_PLAYER));
         }
-        withStore = make("2026-12-24T130000Z", COMMANDS / 10, store);
+        withStore = make(folder.resolve("2026-12-24T130000Z"), COMMANDS / 10, store, false);
+        compressed = make(folder.resolve("compressed/2026-12-24T140000Z"), COMMANDS / 2, store, true);
     }
 
     private static void setCoins(final Path store, final int coins) throws IOException, SQLException
@@ -87,18 +89,20 @@ class BackupTest
         }
     }
 
-    private static Path make(final String name, final long commands, final StoreFiles store) throws IOException
+    private static Path make(final Path name, final long commands, final StoreFiles store, final boolean isCompressed)
+        throws IOException
     {
-        final Path partial = Files.createDirectory(folder.resolve(name + ".partial"));
+        final Path partial = Files.createDirectories(Path.of(name + ".partial"));
         GeneratedLog.make(partial, commands);
         BackupFiles.strip(partial);
         final Path settings = Files.writeString(folder.resolve("master.conf"), "");
-        final BackupFolder backups = new BackupFolder(folder);
+        final BackupFolder backups = new BackupFolder(name.getParent());
         try (ReplayedMaster replay = new ReplayedMaster(ReplicaFiles.open(partial), UnaryOperator.identity()))
         {
             replay.seek(replay.lastPosition());
             new BackupRun(settings, backups, store, store == null ? RatingFiles.NONE : RatingFiles.in(folder),
-                "test", (line) -> {}).describe("master-1", partial, replay.position(), replay.engine().digest());
+                "test", (line) -> {}).compressed(isCompressed)
+                .describe("master-1", partial, replay.position(), replay.engine().digest());
         }
         return backups.complete(partial);
     }
@@ -167,6 +171,51 @@ class BackupTest
         assertTrue(damage.wholePosition() > 0 && damage.wholePosition() <= bit / Byte.SIZE, damage::toString);
         assertEquals(0, restored, err::toString);
         assertTrue(Files.exists(dir.resolve("master-2")));
+    }
+
+    @Test
+    void shouldReadACompressedBackupWithEachCommand() throws IOException, SQLException
+    {
+        final BackupManifest manifest = BackupManifest.read(compressed);
+        assertTrue(manifest.bytes() < manifest.files().stream().mapToLong(BackupFile::bytes).sum() / 3);
+        assertTrue(Files.size(compressed.resolve("archive/archive.catalog")) < 10_000);
+        for (final String command : List.of("backup verify #", "backup prune --keep 1 --to #/..", "replay verify #",
+            "log stat #", "log dump # --from " + manifest.toPosition() * 99 / 100))
+        {
+            assertEquals(0, muster(command.replace("#", compressed.toString()).split(" ")), () -> command + err);
+        }
+
+        assertEquals(0, restore(compressed), err::toString);
+        assertEquals(5, StoreSnapshotTest.coinsIn(dir.resolve("store/store.db")));
+        assertEquals(Files.readString(folder.resolve(RATINGS)), Files.readString(dir.resolve(RATINGS)));
+    }
+
+    @Test
+    void shouldRestoreACompressedBackupUpToItsDamage() throws IOException
+    {
+        final Path log = compressed.resolve("archive/0-0.rec.gz");
+        final long bit = Files.size(log) / 2 * Byte.SIZE;
+        flip(log, bit);
+        final BackupDamage damage = BackupDamage.find(compressed);
+        final int refused = restore(compressed);
+        final int restored = restore(compressed, "--to-position", String.valueOf(damage.wholePosition()));
+        flip(log, bit);
+
+        assertEquals(List.of(4, 0), List.of(refused, restored), err::toString);
+        assertTrue(damage.wholePosition() > BackupManifest.read(compressed).toPosition() / 4, damage::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 0, 5, 17, 30, -5, -1 })
+    void shouldFindDamageInTheHeaderTheBodyAndTheTrailerOfACompressedFile(final int offset) throws IOException
+    {
+        final Path file = compressed.resolve("store/store.db.gz");
+        final long bit = Math.floorMod(offset, Files.size(file)) * Byte.SIZE;
+        flip(file, bit);
+        final BackupDamage damage = BackupDamage.find(compressed);
+        flip(file, bit);
+
+        assertTrue(damage.place().startsWith("store/store.db"), damage::toString);
     }
 
     @Test

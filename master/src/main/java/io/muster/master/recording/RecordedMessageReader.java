@@ -4,6 +4,7 @@ import io.aeron.archive.checksum.Checksum;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import io.muster.node.disk.BlockGzip;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import org.agrona.BitUtil;
@@ -155,6 +156,11 @@ public final class RecordedMessageReader
     private void load(final long position, final int lengthToLoad)
     {
         final File file = layout.fileOf(archiveDir, position);
+        if (BlockGzip.isCompressed(file.toPath()))
+        {
+            inflate(file, position, lengthToLoad);
+            return;
+        }
         try (FileChannel channel = open(file))
         {
             termBytes.clear().limit(lengthToLoad);
@@ -164,6 +170,20 @@ public final class RecordedMessageReader
                 read = channel.read(termBytes, layout.fileOffset(position) + termBytes.position());
             }
             check(!termBytes.hasRemaining(), position + termBytes.position(), "the file " + file + " ends too early");
+        }
+        catch (final IOException ex)
+        {
+            throw new CorruptionException("the file " + file + " cannot be read: " + ex, ex);
+        }
+    }
+
+    /** Reads a file of a compressed backup. The frames before a damaged place stay readable, as in a plain file. */
+    private void inflate(final File file, final long position, final int lengthToLoad)
+    {
+        try
+        {
+            BlockGzip.read(file.toPath(), layout.fileOffset(position), termBytes.clear().limit(lengthToLoad));
+            term.setMemory(termBytes.position(), termBytes.remaining(), (byte)0);
         }
         catch (final IOException ex)
         {

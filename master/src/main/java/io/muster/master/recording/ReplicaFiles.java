@@ -14,13 +14,16 @@ import io.muster.codecs.SnapshotBeginDecoder;
 import io.muster.codecs.SnapshotEndDecoder;
 import io.muster.master.engine.Engine;
 import io.muster.master.recording.ValidSnapshots.SnapshotPair;
+import io.muster.node.disk.BlockGzip;
 import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -40,6 +43,8 @@ public final class ReplicaFiles
     private static final String CATALOG = RecordingLayout.CATALOG;
     private static final String SUFFIX = ".rec";
     private static final int MISSING_MAX = 16;
+    /** Space for the first two frames of a recording. */
+    private static final int HEAD_BYTES = 256 * 1024;
 
     private final Path dir;
     private final File archiveDir;
@@ -238,18 +243,37 @@ public final class ReplicaFiles
     private Checksum checksumOf(final RecordingLayout recording)
     {
         final File file = recording.fileOf(archiveDir, recording.startPosition());
-        if (recording.stopPosition() <= recording.startPosition() || !file.exists())
+        if (recording.stopPosition() <= recording.startPosition() || !Files.exists(BlockGzip.stored(file.toPath())))
         {
             return null;
         }
         final int first = (int)recording.fileOffset(recording.startPosition());
-        return mapped(file, (bytes) ->
+        if (file.exists())
         {
-            final int second = first + lengthAt(bytes, first);
-            final boolean isOneSession = sessionAt(bytes, first) == sessionAt(bytes, second);
-            return hasChecksum(bytes, first) || hasChecksum(bytes, second) || !isOneSession && second > first ?
-                Checksums.crc32c() : null;
-        });
+            return mapped(file, (bytes) -> checksumOf(bytes, first));
+        }
+        final ByteBuffer head = ByteBuffer.allocateDirect(HEAD_BYTES);
+        try
+        {
+            BlockGzip.read(file.toPath(), first, head);
+            return checksumOf(new UnsafeBuffer(head), 0);
+        }
+        catch (final IOException ex)
+        {
+            throw new CorruptionException("the file " + file + " cannot be read: " + ex, ex);
+        }
+        finally
+        {
+            BufferUtil.free(head);
+        }
+    }
+
+    private static Checksum checksumOf(final UnsafeBuffer bytes, final int first)
+    {
+        final int second = first + lengthAt(bytes, first);
+        final boolean isOneSession = sessionAt(bytes, first) == sessionAt(bytes, second);
+        return hasChecksum(bytes, first) || hasChecksum(bytes, second) || !isOneSession && second > first ?
+            Checksums.crc32c() : null;
     }
 
     private static boolean hasChecksum(final UnsafeBuffer bytes, final int frame)

@@ -8,7 +8,6 @@ import io.muster.node.error.ErrorCode;
 import io.muster.replay.log.LogReader;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
@@ -54,12 +53,11 @@ public record BackupDamage(String place, long wholePosition, long wholeTimeMs)
 
     private static long differenceOf(final Path backup, final BackupFile file)
     {
-        final Path path = backup.resolve(file.name());
         try
         {
-            return Files.exists(path) ? file.firstDifference(BackupFile.of(backup, path)) : 0;
+            return file.firstDifference(BackupFile.of(backup, backup.resolve(file.name())));
         }
-        catch (final IOException unreadable)
+        catch (final IOException missingOrUnreadable)
         {
             return 0;
         }

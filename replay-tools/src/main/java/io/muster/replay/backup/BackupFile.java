@@ -1,16 +1,20 @@
 package io.muster.replay.backup;
 
+import io.muster.node.disk.BlockGzip;
+
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.zip.CRC32C;
+import java.util.zip.ZipException;
 
 /**
- * A file of a backup with its hashes.
+ * A file of a backup with its hashes. The name, the size and the hashes are those of the plain content, also if the
+ * file is stored compressed.
  *
  * @param name   relative to the backup's directory.
  * @param sha256 of the whole file, in hexadecimal.
@@ -23,14 +27,20 @@ record BackupFile(String name, long bytes, String sha256, String crcs)
 
     private static final int DIGITS = 8;
 
-    /** Reads a file of a backup. */
+    /** Reads a file of a backup, in either form. */
     static BackupFile of(final Path backup, final Path file) throws IOException
+    {
+        return of(backup.relativize(file).toString(), BlockGzip.open(file));
+    }
+
+    /** Reads and closes a stream. Content that cannot be inflated to its end gets an empty hash. */
+    static BackupFile of(final String name, final InputStream stream) throws IOException
     {
         final MessageDigest hash = newHash();
         final StringBuilder crcs = new StringBuilder();
         final byte[] block = new byte[BLOCK_BYTES];
         long bytes = 0;
-        try (InputStream stream = Files.newInputStream(file))
+        try (stream)
         {
             for (int length = stream.readNBytes(block, 0, BLOCK_BYTES); length > 0;
                 length = stream.readNBytes(block, 0, BLOCK_BYTES))
@@ -42,8 +52,11 @@ record BackupFile(String name, long bytes, String sha256, String crcs)
                 bytes += length;
             }
         }
-        return new BackupFile(backup.relativize(file).toString(), bytes, HexFormat.of().formatHex(hash.digest()),
-            crcs.toString());
+        catch (final ZipException | EOFException damaged)
+        {
+            return new BackupFile(name, bytes, "", crcs.toString());
+        }
+        return new BackupFile(name, bytes, HexFormat.of().formatHex(hash.digest()), crcs.toString());
     }
 
     static MessageDigest newHash()
@@ -68,6 +81,12 @@ record BackupFile(String name, long bytes, String sha256, String crcs)
     boolean isRatings()
     {
         return name.startsWith(RatingFiles.NAME + "/");
+    }
+
+    /** True for a file that a compressed backup compresses. Aeron must read its lists, and versions are archives. */
+    boolean isCompressible()
+    {
+        return isDatabase() || isRatings() || name.startsWith("archive/") && name.endsWith(".rec");
     }
 
     /** Returns the offset of the first block that differs from another state of this file, or -1. */

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 /** Removes from a copied replica what a restore does not need. */
 final class BackupFiles
 {
+    /** Zeros that stay behind the last entry of a catalog. They end that entry, and the list. */
+    private static final int CATALOG_END_BYTES = 4096;
+
     private BackupFiles()
     {
     }
@@ -43,6 +46,19 @@ final class BackupFiles
                 }
             }
         }
+    }
+
+    /** Cuts off the empty end of the catalog, which is never compressed and is larger than the rest of a small log. */
+    static void shortenCatalog(final Path backup) throws IOException
+    {
+        final Path catalog = backup.resolve("archive").resolve(RecordingLayout.CATALOG);
+        final byte[] bytes = Files.readAllBytes(catalog);
+        int used = bytes.length;
+        while (used > 0 && bytes[used - 1] == 0)
+        {
+            used--;
+        }
+        truncate(catalog.toFile(), used + CATALOG_END_BYTES);
     }
 
     /** The archive allocates whole files, and the rest of the last one is empty. */

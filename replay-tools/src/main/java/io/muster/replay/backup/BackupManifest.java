@@ -28,7 +28,7 @@ import static io.muster.node.text.PlainJson.JSON;
  * @param digestPosition position at which the digest was compared with those of the replicas.
  * @param digest       of the state at that position, in hexadecimal.
  * @param digestTime   time of the log at that position.
- * @param bytes        size of all files.
+ * @param bytes        size of all files, as they are stored.
  */
 public record BackupManifest(
     String build,

@@ -5,6 +5,7 @@ import io.muster.master.ReplicaCopier;
 import io.muster.master.engine.world.StoreDirectory;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.Await;
+import io.muster.node.disk.BlockGzip;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.FileTrees;
@@ -43,6 +44,8 @@ public final class BackupRun
     private final String build;
     private final Consumer<String> progress;
 
+    private boolean isCompressed;
+
     /** @param store null for a backup of the masters only. */
     public BackupRun(
         final Path settingsFile,
@@ -59,6 +62,13 @@ public final class BackupRun
         this.folder = folder;
         this.build = build;
         this.progress = progress;
+    }
+
+    /** Chooses the form of the backup; see {@link BlockGzip}. By default it is plain. */
+    public BackupRun compressed(final boolean isOn)
+    {
+        isCompressed = isOn;
+        return this;
     }
 
     /**
@@ -206,6 +216,10 @@ public final class BackupRun
         copyStore(partial, StoreDirectory.databaseIds(replay.engine().tables()));
         ratings.copyInto(partial);
         VersionCopies.add(partial, replay.engine().versions().names(), masters, progress);
+        if (isCompressed)
+        {
+            BackupFiles.shortenCatalog(partial);
+        }
         final List<BackupFile> files = hash(partial);
         new BackupManifest(
             build,
@@ -219,7 +233,7 @@ public final class BackupRun
             digestPosition,
             Long.toHexString(digest),
             Instant.ofEpochMilli(digestMs).toString(),
-            files.stream().mapToLong(BackupFile::bytes).sum(),
+            isCompressed ? compress(partial, files) : files.stream().mapToLong(BackupFile::bytes).sum(),
             files).write(partial);
     }
 
@@ -241,6 +255,22 @@ public final class BackupRun
             progress.accept("warning: the backup lacks the store or the accounts. PostgreSQL and Couchbase need a " +
                 "backup of their own, and --store names the directory of SQLite; see docs/operating/backup.md");
         }
+    }
+
+    /** Compresses one file after the other, and returns the size of all files. */
+    private long compress(final Path partial, final List<BackupFile> files) throws IOException
+    {
+        long bytes = 0;
+        progress.accept("compressing the copy");
+        for (final BackupFile file : files)
+        {
+            if (file.isCompressible())
+            {
+                BlockGzip.compress(partial.resolve(file.name()));
+            }
+            bytes += Files.size(BlockGzip.stored(partial.resolve(file.name())));
+        }
+        return bytes;
     }
 
     private static List<BackupFile> hash(final Path partial) throws IOException

@@ -1,6 +1,7 @@
 package io.muster.replay.backup;
 
 import io.muster.match.rating.RatingFile;
+import io.muster.node.disk.BlockGzip;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 
@@ -19,7 +20,13 @@ public record RatingFiles(List<Path> files)
     static final String NAME = "ratings";
     public static final RatingFiles NONE = new RatingFiles(List.of());
 
-    /** Returns the files below the data of {@code up}, or below a backup. There may be none. */
+    /** Returns the files of a backup, by their plain names. */
+    public static RatingFiles ofBackup(final Path backup)
+    {
+        return new RatingFiles(BackupManifest.read(backup).ratings().stream().map(backup::resolve).toList());
+    }
+
+    /** Returns the files below the data of {@code up}. There may be none. */
     public static RatingFiles in(final Path parent)
     {
         final Path dir = parent.resolve(NAME);
@@ -93,7 +100,7 @@ public record RatingFiles(List<Path> files)
 
     private static void copy(final Path from, final Path to) throws IOException
     {
-        try (InputStream in = Files.newInputStream(from))
+        try (InputStream in = BlockGzip.open(from))
         {
             DurableFiles.write(to, in::transferTo);
         }

@@ -1,8 +1,10 @@
 package io.muster.replay.restore;
 
+import io.muster.node.disk.BlockGzip;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.FileTrees;
+import io.muster.replay.backup.BackupManifest;
 import io.muster.replay.backup.StoreFiles;
 
 import java.io.IOException;
@@ -37,7 +39,7 @@ public final class StoreTarget
         target = StoreFiles.in(into);
         try
         {
-            databases = StoreFiles.in(backup).databases();
+            databases = BackupManifest.read(backup).databases().stream().map(backup::resolve).toList();
             final List<Path> existing = target.databases();
             isKept = !existing.isEmpty() && !isReplaced;
             if (isReplaced && databases.isEmpty())
@@ -91,7 +93,7 @@ public final class StoreTarget
             DurableFiles.createDirectories(partial);
             for (final Path database : databases)
             {
-                DurableFiles.copy(database, partial.resolve(database.getFileName()));
+                BlockGzip.copyPlain(database, partial.resolve(database.getFileName()));
             }
             final String suffix = ".before-" + Instant.now().toEpochMilli();
             for (final Path dir : List.of(target.dir().resolveSibling(SPOOLS), target.dir()))
