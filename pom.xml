@@ -90,6 +90,9 @@
         <couchbase-mock.version>1.5.27</couchbase-mock.version>
         <!-- Argon2id for passwords, without native code, and the formats of keys that the JDK does not read. -->
         <bouncycastle.version>1.87</bouncycastle.version>
+        <!-- The certificate of a server by ACME. The compiler needs the annotations that the library's classes have. -->
+        <acme4j.version>4.0.0</acme4j.version>
+        <spotbugs-annotations.version>4.9.8</spotbugs-annotations.version>
         <!-- Checks JWTs, and fetches, caches and rotates the keys of their issuers. -->
         <nimbus.version>10.10</nimbus.version>
         <!-- Mail to players: the reference implementation of Jakarta Mail, and for tests a server of SMTP. -->
@@ -465,6 +468,26 @@
                 <groupId>org.bouncycastle</groupId>
                 <artifactId>bcprov-jdk18on</artifactId>
                 <version>${bouncycastle.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.bouncycastle</groupId>
+                <artifactId>bcpkix-jdk18on</artifactId>
+                <version>${bouncycastle.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.bouncycastle</groupId>
+                <artifactId>bcutil-jdk18on</artifactId>
+                <version>${bouncycastle.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.shredzone.acme4j</groupId>
+                <artifactId>acme4j-client</artifactId>
+                <version>${acme4j.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.github.spotbugs</groupId>
+                <artifactId>spotbugs-annotations</artifactId>
+                <version>${spotbugs-annotations.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.nimbusds</groupId>

@@ -119,6 +119,7 @@ final class Architecture
             only("com.zaxxer..", "world"),
             only("com.couchbase..", "world"),
             only("software.amazon..", "world"),
+            only("org.shredzone..", "server.acme"),
             only("com.nimbusds..", "world"),
             only("org.bouncycastle..", "world", "node.tls"),
             only("io.aeron..",

@@ -32,7 +32,8 @@ final class RequestReader
     }
 
     /** The request line and the headers; names of headers are in lower case. */
-    record RequestHead(String method, String path, Map<String, String> parameters, Map<String, String> headers)
+    record RequestHead(
+        String method, String target, String path, Map<String, String> parameters, Map<String, String> headers)
     {
     }
 
@@ -110,7 +111,7 @@ final class RequestReader
                 final String[] sides = part.split("=", 2);
                 parameters.put(sides[0], sides.length < 2 ? "" : URLDecoder.decode(sides[1], StandardCharsets.UTF_8));
             }
-            return new RequestHead(method, String.valueOf(uri.getPath()), parameters, headers);
+            return new RequestHead(method, target, String.valueOf(uri.getPath()), parameters, headers);
         }
         catch (final URISyntaxException | IllegalArgumentException ex)
         {
