@@ -100,7 +100,8 @@ public final class Server implements Node
         match = new MatchNode(settings.of(ProcessKind.MATCH), threads);
         site = new PublicSite(settings.ofServer(), project.page(),
             new VersionPages(plan.masterDir(), plan.data().resolve("pages"), this::versions, served::versionOfFolder),
-            world::readApi);
+            plan.data().resolve("page-cache"), world::readApi,
+            new ReadApiSettings(settings.of(ProcessKind.WORLD)).idleNs);
         session = new SessionNode(settings.of(ProcessKind.SESSION), threads, site);
         new GameNode(settings.ofGameWithoutJars()).close();
         admin = new AdminNode(adminSettings, options.auditOut(), alerts);

@@ -5,18 +5,14 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
-import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
-import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.HttpVersion;
-import io.vertx.core.http.MimeMapping;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -26,9 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -56,30 +49,27 @@ final class FileReply
         this.reader = reader;
     }
 
-    /** @throws IOException if the file cannot be opened. Then nothing was sent. */
-    void send(final HttpRequest request, final Path path) throws IOException
+    /**
+     * @param head has all headers but the tag and those of the length.
+     * @throws IOException if the file cannot be opened. Then nothing was sent.
+     */
+    void send(final PageRequest request, final HttpResponse head, final Path path, final String tag) throws IOException
     {
-        final BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
-        final String tag = "\"" + attributes.lastModifiedTime().toMillis() + "-" + attributes.size() + "\"";
-        final HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-        // The browser asks each time, so that it never runs an old page against a new game.
-        head.headers().set(HttpHeaderNames.ETAG, tag).set(HttpHeaderNames.CACHE_CONTROL, "no-cache")
-            .set(HttpHeaderNames.CONTENT_TYPE, typeOf(path)).set(HttpHeaderNames.ACCEPT_RANGES, "bytes")
-            .set("X-Content-Type-Options", "nosniff");
-        if (request.headers().get(HttpHeaderNames.IF_NONE_MATCH, "").contains(tag))
+        head.headers().set(HttpHeaderNames.ETAG, tag);
+        if (request.hasTag(tag))
         {
             head.setStatus(HttpResponseStatus.NOT_MODIFIED);
         }
         else
         {
-            end = attributes.size();
-            if (request.headers().get(HttpHeaderNames.IF_RANGE, tag).equals(tag))
+            end = Files.size(path);
+            if (request.http().headers().get(HttpHeaderNames.IF_RANGE, tag).equals(tag))
             {
-                selectRange(request.headers().get(HttpHeaderNames.RANGE, ""), head);
+                selectRange(request.header(HttpHeaderNames.RANGE), head);
             }
             HttpUtil.setContentLength(head, end - position);
         }
-        if (position == end || request.method().equals(HttpMethod.HEAD))
+        if (position == end || request.http().method().equals(HttpMethod.HEAD))
         {
             out.apply(new DefaultFullHttpResponse(head.protocolVersion(), head.status(),
                 Unpooled.EMPTY_BUFFER, head.headers(), EmptyHttpHeaders.INSTANCE));
@@ -87,14 +77,6 @@ final class FileReply
         }
         file = FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
         sendAndContinue(head);
-    }
-
-    private static String typeOf(final Path path)
-    {
-        final String name = path.getFileName().toString().toLowerCase(Locale.ROOT);
-        final String type = Objects.requireNonNullElse(
-            MimeMapping.mimeTypeForFilename(name), "application/octet-stream");
-        return type.startsWith("text/") ? type + "; charset=utf-8" : type;
     }
 
     /** Safari plays sound and video only from ranges. Any other form than one valid range gets the whole file. */

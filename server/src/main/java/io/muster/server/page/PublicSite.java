@@ -2,6 +2,7 @@ package io.muster.server.page;
 
 import io.muster.codecs.Keyword;
 import io.muster.node.settings.Settings;
+import io.muster.node.text.StrayFiles;
 import io.muster.session.gateway.WebSite;
 import io.muster.world.web.ReadApiServer;
 import io.netty.buffer.Unpooled;
@@ -17,11 +18,10 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -35,21 +35,34 @@ import java.util.regex.Pattern;
 /** The HTTP side of a server's public port: the read API below {@code /v1/}, and otherwise the files of the page. */
 public final class PublicSite implements WebSite, AutoCloseable
 {
-    private static final String INDEX = "index.html";
+    private static final String NOT_FOUND = "404.html";
+    private static final String WELL_KNOWN = ".well-known/";
     private static final Pattern OF_VERSION = Pattern.compile("(?s)/versions/([0-9a-z]{12})(/.*|)");
+    private static final Page NO_PAGE = (path) -> Optional.empty();
 
-    private final ExecutorService reader = Executors.newSingleThreadExecutor((task) -> new Thread(task, "page"));
+    private final ExecutorService reader = threadOf("page");
+    private final ExecutorService hasher = threadOf("page-hash");
+    private final ExecutorService quickCompressor = threadOf("page-gzip");
+    private final ExecutorService slowCompressor = threadOf("page-gzip-large");
+    private final FileReplies files;
+    private final long idleNs;
     private final Optional<PageFolder> folder;
     private final boolean isFolderGiven;
     private final VersionPages versions;
     private final Supplier<ReadApiServer> readApi;
 
-    /** @param readApi returns null while the world node starts, and if the API is off. */
+    /**
+     * @param copies  a folder for the compressed copies of files, which has nothing else.
+     * @param readApi returns null while the world node starts, and if the API is off.
+     * @param idleNs  the time for which a connection stays open after a reply.
+     */
     public PublicSite(
         final Settings settings,
         final Optional<Path> ofProject,
         final VersionPages versions,
-        final Supplier<ReadApiServer> readApi)
+        final Path copies,
+        final Supplier<ReadApiServer> readApi,
+        final long idleNs)
     {
         final String given = settings.file("server.pageDir", "", "files for browsers; empty: the project's page");
         settings.require(given.isEmpty() || Files.isDirectory(Path.of(given)),
@@ -58,6 +71,21 @@ public final class PublicSite implements WebSite, AutoCloseable
         isFolderGiven = !given.isEmpty();
         this.versions = versions;
         this.readApi = readApi;
+        this.idleNs = idleNs;
+        files = new FileReplies(reader, new ContentHashes(hasher),
+            new GzipCopies(copies, reader, quickCompressor, slowCompressor), Settings::printWarning);
+    }
+
+    /** The thread begins with the first task. */
+    private static ExecutorService threadOf(final String name)
+    {
+        return Executors.newSingleThreadExecutor((task) -> new Thread(task, name));
+    }
+
+    @Override
+    public long idleNs()
+    {
+        return idleNs;
     }
 
     @Override
@@ -90,53 +118,127 @@ public final class PublicSite implements WebSite, AutoCloseable
         }
         try
         {
-            final String rawPath = request.uri().replaceFirst("(?s)\\?.*", "");
-            // In a path, unlike in a query, a plus is no space.
-            final String path = URLDecoder.decode(rawPath.replace("+", "%2B"), StandardCharsets.UTF_8);
-            final Optional<PageFile> found = find(path.endsWith("/") ? path + INDEX : path);
-            if (found.isPresent())
-            {
-                new FileReply(out, reader).send(request, found.get().file());
-            }
-            else if (!path.endsWith("/") && find(path + "/" + INDEX).isPresent())
-            {
-                out.apply(redirectOf(request.uri(), rawPath));
-            }
-            else
-            {
-                throw new NoSuchFileException(path);
-            }
-        }
-        catch (final IOException ex)
-        {
-            out.apply(textOf(HttpResponseStatus.NOT_FOUND,
-                folder.isPresent() || !request.uri().equals("/") ?
-                "There is no such file." : "This server has no page. Connect by WebSocket."));
+            replyFromPage(request, PageRequest.decode(request.uri()), out);
         }
         catch (final IllegalArgumentException ex)
         {
             out.apply(textOf(HttpResponseStatus.BAD_REQUEST, "The path is malformed."));
         }
+        catch (final IOException | UncheckedIOException ex)
+        {
+            final FullHttpResponse refusal = textOf(HttpResponseStatus.SERVICE_UNAVAILABLE, "The file is not ready.");
+            refusal.headers().set(HttpHeaderNames.RETRY_AFTER, 1);
+            out.apply(refusal);
+        }
     }
 
     /** The page of the current version takes precedence over a folder that is served in place. */
-    private Optional<PageFile> find(final String path) throws IOException
+    private void replyFromPage(final HttpRequest http, final String path, final Function<HttpObject, ChannelFuture> out)
+        throws IOException
     {
         final Matcher named = OF_VERSION.matcher(path);
+        final boolean isCurrent = !named.matches() && !isFolderGiven;
         final Optional<? extends Page> ofVersion = named.matches() ? versions.of(Keyword.of(named.group(1))) :
-            isFolderGiven ? Optional.empty() : versions.of(versions.current());
-        final Optional<? extends Page> page = named.matches() || ofVersion.isPresent() ? ofVersion : folder;
-        return page.isEmpty() ? Optional.empty() :
-            page.get().find((named.matches() ? named.group(2) : path).replaceFirst("^/+", ""));
+            isCurrent ? versions.of(versions.current()) : Optional.empty();
+        final Page page = ofVersion.isPresent() ? ofVersion.get() :
+            named.matches() || folder.isEmpty() ? NO_PAGE : folder.get();
+        final String inPage = named.matches() ? named.group(2) : path;
+        final PageRequest request = new PageRequest(http, inPage.replaceFirst("^/", ""), out);
+        if (!path.startsWith("/") || StrayFiles.isStray(path) || request.path().equals(HeaderRules.FILE))
+        {
+            replyNotFound(request);
+            return;
+        }
+        final boolean isDirectory = path.endsWith("/");
+        if ((isDirectory || !inPage.isEmpty()) && send(request, HttpResponseStatus.OK, page, request.fileName()))
+        {
+            return;
+        }
+        if (!isDirectory && page.find((inPage + "/" + PageRequest.INDEX).substring(1)).isPresent())
+        {
+            // The links of an index need the slash.
+            redirect(request, "./" + PageRequest.encode(path.substring(path.lastIndexOf('/') + 1)) + "/");
+        }
+        else if (!(isCurrent && sendFromOtherPage(request)) && !sendForDeepLink(request, page))
+        {
+            replyNotFound(request);
+        }
     }
 
-    /** The links of an index need the slash. The new address is relative, so that it cannot name another host. */
-    private static FullHttpResponse redirectOf(final String target, final String path)
+    /**
+     * A program that proves the ownership of a domain writes into the project's folder, whichever version is current.
+     * And a browser that runs an earlier page still needs the assets of that page.
+     */
+    private boolean sendFromOtherPage(final PageRequest request) throws IOException
     {
-        final FullHttpResponse reply = textOf(HttpResponseStatus.FOUND, "This is a directory.");
-        reply.headers().set(HttpHeaderNames.LOCATION,
-            "./" + path.substring(path.lastIndexOf('/') + 1) + "/" + target.substring(path.length()));
-        return reply;
+        final String name = request.fileName();
+        final List<? extends Page> others = name.startsWith(WELL_KNOWN) ? folder.stream().toList() :
+            name.endsWith(".html") || DeepLinks.isDeepLink(request) ? List.of() : versions.previous();
+        for (final Page other : others)
+        {
+            if (send(request, HttpResponseStatus.OK, other, name))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A page with a file for unknown addresses has no deep links. */
+    private boolean sendForDeepLink(final PageRequest request, final Page page) throws IOException
+    {
+        if (request.path().startsWith(WELL_KNOWN))
+        {
+            return false;
+        }
+        if (page.find(NOT_FOUND).isPresent())
+        {
+            request.http().headers().remove(HttpHeaderNames.IF_NONE_MATCH).remove(HttpHeaderNames.RANGE);
+            return request.header(HttpHeaderNames.ACCEPT).contains("text/html") && send(
+                new PageRequest(request.http(), NOT_FOUND, request.out()), HttpResponseStatus.NOT_FOUND, page,
+                NOT_FOUND);
+        }
+        final Optional<String> asset = DeepLinks.addressOfAsset(page, request);
+        if (asset.isPresent())
+        {
+            redirect(request, asset.get());
+            return true;
+        }
+        final Optional<String> home =
+            DeepLinks.isDeepLink(request) ? DeepLinks.homeOf(page, request.path()) : Optional.empty();
+        return home.isPresent() && send(request, HttpResponseStatus.OK, page, home.get() + PageRequest.INDEX);
+    }
+
+    /** Returns false if the page has no such file. */
+    private boolean send(final PageRequest request, final HttpResponseStatus status, final Page page, final String name)
+        throws IOException
+    {
+        final Optional<PageFile> file = page.find(name);
+        if (file.isPresent())
+        {
+            files.send(request, status, page, name, file.get()).exceptionally((unreadable) ->
+            {
+                replyNotFound(request);
+                return null;
+            });
+        }
+        return file.isPresent();
+    }
+
+    /** @param address relative, so that it cannot name another host, and holds below any path of a proxy. */
+    private static void redirect(final PageRequest request, final String address)
+    {
+        final FullHttpResponse reply = textOf(HttpResponseStatus.FOUND, "The file has another address.");
+        reply.headers().set(HttpHeaderNames.LOCATION, address + request.query())
+            .set(HttpHeaderNames.CACHE_CONTROL, "no-store");
+        request.out().apply(reply);
+    }
+
+    private void replyNotFound(final PageRequest request)
+    {
+        request.out().apply(textOf(HttpResponseStatus.NOT_FOUND,
+            folder.isPresent() || !request.http().uri().equals("/") ?
+            "There is no such file." : "This server has no page. Connect by WebSocket."));
     }
 
     private static FullHttpResponse textOf(final HttpResponseStatus status, final String sentence)
@@ -151,6 +253,7 @@ public final class PublicSite implements WebSite, AutoCloseable
     @Override
     public void close()
     {
+        List.of(hasher, quickCompressor, slowCompressor).forEach(ExecutorService::shutdownNow);
         reader.shutdown();
     }
 }

@@ -1,5 +1,6 @@
 /**
  * The replies to browsers on the public port: the files of the page, and the read API. Event loops of the session node
- * pass the requests, and one thread of this package reads the files.
+ * pass the requests, and the thread of the page finds and reads the files. Further threads hash and compress files, so
+ * that a large file holds up no other reply.
  */
 package io.muster.server.page;

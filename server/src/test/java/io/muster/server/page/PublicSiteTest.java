@@ -1,14 +1,5 @@
 package io.muster.server.page;
 
-import io.muster.node.settings.Settings;
-import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.http.DefaultHttpRequest;
-import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpResponse;
-import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.LastHttpContent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,14 +9,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -34,8 +19,7 @@ class PublicSiteTest
 {
     @TempDir
     private Path folder;
-    private PublicSite site;
-    private HttpResponse head;
+    private PageVisitor visitor;
 
     @BeforeEach
     void createPage() throws IOException
@@ -52,14 +36,13 @@ class PublicSiteTest
         Files.createSymbolicLink(page.resolve("file"), folder.resolve("secret"));
         Files.createSymbolicLink(page.resolve("hidden"), page.resolve(".env"));
         Files.createSymbolicLink(page.resolve("beside"), folder.resolve("page2"));
-        site = new PublicSite(Settings.of(null, Map.of()), Optional.of(page),
-            new VersionPages(page, page, () -> null, () -> 0), () -> null);
+        visitor = new PageVisitor(folder);
     }
 
     @AfterEach
     void close()
     {
-        site.close();
+        visitor.close();
     }
 
     @ParameterizedTest
@@ -69,7 +52,7 @@ class PublicSiteTest
         "/FOLDER/secret", "FOLDER/secret", "/%2fFOLDER/secret", "file://FOLDER/secret", "/missing", "/index.html/" })
     void shouldNeverLeaveItsFolder(final String target)
     {
-        assertEquals("404 There is no such file.\n", get(target.replace("FOLDER", folder.toString())));
+        assertEquals("404 There is no such file.\n", visitor.get(target.replace("FOLDER", folder.toString())));
     }
 
     @ParameterizedTest
@@ -78,7 +61,7 @@ class PublicSiteTest
         "/v1/counts,503 The read API is off" })
     void shouldReply(final String target, final String expected)
     {
-        assertTrue(get(target).startsWith(expected), get(target));
+        assertTrue(visitor.get(target).startsWith(expected), visitor.get(target));
     }
 
     @ParameterizedTest
@@ -86,51 +69,21 @@ class PublicSiteTest
         "-,200 0123456789" })
     void shouldSendARange(final String range, final String expected)
     {
-        assertEquals(expected, get("/", "Range", "bytes=" + range));
+        assertEquals(expected, visitor.get("/", "Range", "bytes=" + range));
     }
 
     @Test
     void shouldNameTheTypeAndNotSendAKnownFileAgain()
     {
-        get("/a%20b+c.wasm");
-        assertEquals("application/wasm", head.headers().get("Content-Type"));
-        assertEquals("304 ", get("/a%20b+c.wasm", "If-None-Match", head.headers().get("ETag")));
+        visitor.get("/a%20b+c.wasm");
+        assertEquals("application/wasm", visitor.header("Content-Type"));
+        assertEquals("304 ", visitor.get("/a%20b+c.wasm", "If-None-Match", visitor.header("ETag")));
     }
 
     @Test
     void shouldRedirectToTheIndexOfADirectoryOnTheSameHost()
     {
-        assertTrue(get("//sub?x=1").startsWith("302"));
-        assertEquals("./sub/?x=1", head.headers().get("Location"));
-    }
-
-    /** Returns the status and the body. */
-    private String get(final String target, final String... header)
-    {
-        final HttpRequest request = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, target);
-        if (header.length > 0)
-        {
-            request.headers().set(header[0], header[1]);
-        }
-        final StringBuilder reply = new StringBuilder();
-        final CompletableFuture<String> whole = new CompletableFuture<>();
-        site.reply(request, InetAddress.getLoopbackAddress(), (part) ->
-        {
-            if (part instanceof HttpResponse response)
-            {
-                head = response;
-                reply.append(response.status().code()).append(' ');
-            }
-            if (part instanceof HttpContent content)
-            {
-                reply.append(content.content().toString(StandardCharsets.UTF_8));
-            }
-            if (part instanceof LastHttpContent)
-            {
-                whole.complete(reply.toString());
-            }
-            return new EmbeddedChannel().newSucceededFuture();
-        });
-        return whole.orTimeout(30, TimeUnit.SECONDS).join();
+        assertTrue(visitor.get("//sub?x=1").startsWith("302"));
+        assertEquals("./sub/?x=1", visitor.header("Location"));
     }
 }

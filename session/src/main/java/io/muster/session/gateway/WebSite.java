@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 
 import java.net.InetAddress;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** The replies to plain HTTP requests on the WebSocket port, so that a page and its game need only one port. */
@@ -17,4 +18,10 @@ public interface WebSite
      * @param out    sends the parts of the reply, up to a {@code LastHttpContent}. Any thread may call it.
      */
     void reply(HttpRequest request, InetAddress caller, Function<HttpObject, ChannelFuture> out);
+
+    /** Returns the time for which a connection stays open after a reply. It must exceed that of a load balancer. */
+    default long idleNs()
+    {
+        return TimeUnit.SECONDS.toNanos(75);
+    }
 }

@@ -22,7 +22,7 @@ public final class ReadApiSettings
     final int addressConnectionsMax;
     final int connectionsMax;
     final long cacheNs;
-    final long idleNs;
+    public final long idleNs;
 
     public ReadApiSettings(final Settings settings)
     {

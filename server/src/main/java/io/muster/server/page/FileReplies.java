@@ -1,0 +1,203 @@
+package io.muster.server.page;
+
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.text.TextFile;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Chooses the headers, the encoding and the tag of each reply with a file. The tag is from the hash of the bytes that
+ * are sent, so each encoding has its own. The tag also changes with the file's rules of {@code _headers}, since a reply
+ * with 304 cannot remove a header from a cache. A range is always of the file that the request names, and never of a
+ * copy. Owned by the thread of the page.
+ */
+final class FileReplies
+{
+    private static final String GZIP = "gzip";
+    private static final String BROTLI = "br";
+    private static final int TAG_DIGITS = 32;
+    private static final int RULE_FILES_MAX = 32;
+    /** A tool that copies a folder may write the compressed file first. */
+    private static final long STALE_MS = 2_000;
+
+    private final Map<String, HeaderRules> rulesByHash = new HashMap<>();
+    private final Executor reader;
+    private final ContentHashes hashes;
+    private final GzipCopies copies;
+    private final Consumer<String> warnings;
+
+    /** A file that the page's build has compressed, such as {@code game.wasm.br} beside {@code game.wasm}. */
+    private record Sibling(String encoding, PageFile file)
+    {
+    }
+
+    /** @param warnings receives an error code and a sentence for the operator. */
+    FileReplies(
+        final Executor reader, final ContentHashes hashes, final GzipCopies copies, final Consumer<String> warnings)
+    {
+        this.reader = reader;
+        this.hashes = hashes;
+        this.copies = copies;
+        this.warnings = warnings;
+    }
+
+    /**
+     * Begins a reply.
+     *
+     * @param name the path of the file in its page.
+     * @return fails if the file cannot be read. Then nothing was sent.
+     */
+    CompletableFuture<Void> send(
+        final PageRequest request,
+        final HttpResponseStatus status,
+        final Page page,
+        final String name,
+        final PageFile file) throws IOException
+    {
+        final HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
+        final HttpHeaders headers = head.headers();
+        // The browser asks each time, so that it never runs an old page against a new game.
+        headers.set(HttpHeaderNames.CACHE_CONTROL, "no-cache").set(HttpHeaderNames.CONTENT_TYPE, FileTypes.typeOf(name))
+            .set(HttpHeaderNames.ACCEPT_RANGES, "bytes").set("X-Content-Type-Options", "nosniff");
+        FileTypes.encodingOf(name).ifPresent((encoding) -> headers.set(HttpHeaderNames.CONTENT_ENCODING, encoding));
+        final int ofRules = applyRules(request, page, name, headers);
+
+        final boolean isEncoded = headers.contains(HttpHeaderNames.CONTENT_ENCODING);
+        final List<Sibling> siblings = isEncoded ? List.of() : siblingsOf(page, name, file);
+        final boolean isCompressible = !isEncoded && FileTypes.isCompressible(name);
+        if (isCompressible || !siblings.isEmpty())
+        {
+            final String given = headers.get(HttpHeaderNames.VARY);
+            headers.set(HttpHeaderNames.VARY, (given == null ? "" : given + ", ") + "Accept-Encoding");
+        }
+
+        final boolean isWhole = request.header(HttpHeaderNames.RANGE).isEmpty();
+        final Optional<Sibling> best = siblings.stream().filter((it) -> isWhole && request.qualityOf(it.encoding()) > 0)
+            .max(Comparator.comparingDouble((it) -> request.qualityOf(it.encoding())));
+        best.ifPresent((sibling) -> setEncoding(head, sibling.encoding()));
+        final PageFile sent = best.map(Sibling::file).orElse(file);
+        final boolean mayCompress = best.isEmpty() && isCompressible && isWhole && request.qualityOf(GZIP) > 0;
+        return hashes.of(sent).thenComposeAsync((hash) ->
+        {
+            final String tag = hash.substring(0, TAG_DIGITS) + (ofRules == 0 ? "" : "-" + Integer.toHexString(ofRules));
+            return mayCompress ? sendCompressed(request, head, new PageFile(sent.file(), hash), tag) :
+                begin(request, head, sent.file(), "\"" + tag + "\"");
+        }, reader);
+    }
+
+    private int applyRules(final PageRequest request, final Page page, final String name, final HttpHeaders headers)
+        throws IOException
+    {
+        final Optional<PageFile> file = page.find(HeaderRules.FILE);
+        if (file.isEmpty())
+        {
+            return 0;
+        }
+        final String hash = Files.size(file.get().file()) > ContentHashes.SMALL_BYTES_MAX ? "too large" :
+            hashes.of(file.get()).exceptionally((failure) -> "unreadable").join();
+        if (rulesByHash.size() == RULE_FILES_MAX)
+        {
+            rulesByHash.clear();
+        }
+        final List<String> paths = new ArrayList<>(List.of("/" + request.path(), "/" + name));
+        final String directory = PageRequest.directoryOf("/" + name);
+        if (("/" + name).equals(directory + PageRequest.INDEX))
+        {
+            paths.addAll(List.of(directory, directory.replaceFirst("(?<=.)/$", "")));
+        }
+        return rulesByHash.computeIfAbsent(hash, (any) -> read(file.get().file()))
+            .apply(headers, request.header(HttpHeaderNames.HOST), paths);
+    }
+
+    private HeaderRules read(final Path file)
+    {
+        final Consumer<String> warn = (sentence) -> warnings.accept(ErrorCode.VALUE_IGNORED.code() + " " + sentence);
+        try
+        {
+            return new HeaderRules(
+                TextFile.readMarkingUnknown(file, ContentHashes.SMALL_BYTES_MAX, ErrorCode.VALUE_IGNORED), warn);
+        }
+        catch (final CodedException ex)
+        {
+            warn.accept(HeaderRules.FILE + " has no effect: " + ex.getMessage());
+            return new HeaderRules("", warn);
+        }
+    }
+
+    /** Returns the compressed forms of a file, the smaller encoding first. One that is older has other contents. */
+    private static List<Sibling> siblingsOf(final Page page, final String name, final PageFile file) throws IOException
+    {
+        final List<Sibling> siblings = new ArrayList<>();
+        for (final String encoding : List.of(BROTLI, GZIP))
+        {
+            final Optional<PageFile> found = page.find(name + (encoding.equals(GZIP) ? ".gz" : ".br"));
+            if (found.isPresent() && (file.hash() != null || modifiedMs(file) - modifiedMs(found.get()) <= STALE_MS))
+            {
+                siblings.add(new Sibling(encoding, found.get()));
+            }
+        }
+        return siblings;
+    }
+
+    private static long modifiedMs(final PageFile file) throws IOException
+    {
+        return Files.getLastModifiedTime(file.file()).toMillis();
+    }
+
+    /** A browser that has either form needs no copy, also if it got the file before the copy existed. */
+    private CompletableFuture<Void> sendCompressed(
+        final PageRequest request, final HttpResponse head, final PageFile hashed, final String tag)
+    {
+        final Path file = hashed.file();
+        final String plainTag = "\"" + tag + "\"";
+        final String gzipTag = "\"" + tag + "-" + GZIP + "\"";
+        if (request.hasTag(plainTag))
+        {
+            return begin(request, head, file, plainTag);
+        }
+        if (request.hasTag(gzipTag))
+        {
+            return begin(request, setEncoding(head, GZIP), file, gzipTag);
+        }
+        return copies.of(file, hashed.hash(), System.nanoTime()).thenCompose((copy) -> copy.isEmpty() ?
+            begin(request, head, file, plainTag) : begin(request, setEncoding(head, GZIP), copy.get(), gzipTag));
+    }
+
+    private static HttpResponse setEncoding(final HttpResponse head, final String encoding)
+    {
+        head.headers().set(HttpHeaderNames.CONTENT_ENCODING, encoding).set(HttpHeaderNames.ACCEPT_RANGES, "none");
+        return head;
+    }
+
+    private CompletableFuture<Void> begin(
+        final PageRequest request, final HttpResponse head, final Path file, final String tag)
+    {
+        try
+        {
+            new FileReply(request.out(), reader).send(request, head, file, tag);
+            return CompletableFuture.completedFuture(null);
+        }
+        catch (final IOException ex)
+        {
+            return CompletableFuture.failedFuture(ex);
+        }
+    }
+}

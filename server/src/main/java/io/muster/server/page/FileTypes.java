@@ -1,0 +1,92 @@
+package io.muster.server.page;
+
+import io.vertx.core.http.MimeMapping;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The type and the encoding of a file, by its path. */
+final class FileTypes
+{
+    private static final String BYTES = "application/octet-stream";
+
+    /** The types that Vert.x lacks, by extension. */
+    private static final Map<String, String> FURTHER = Map.ofEntries(
+        Map.entry("apng", "image/apng"),
+        Map.entry("avif", "image/avif"),
+        Map.entry("br", BYTES),
+        Map.entry("cjs", "text/javascript"),
+        Map.entry("data", BYTES),
+        Map.entry("glb", "model/gltf-binary"),
+        Map.entry("gltf", "model/gltf+json"),
+        Map.entry("gz", BYTES),
+        Map.entry("jxl", "image/jxl"),
+        Map.entry("ktx2", "image/ktx2"),
+        Map.entry("map", "application/json"),
+        Map.entry("mem", BYTES),
+        Map.entry("opus", "audio/ogg"),
+        Map.entry("pck", BYTES),
+        Map.entry("unityweb", BYTES),
+        Map.entry("vtt", "text/vtt"),
+        Map.entry("webmanifest", "application/manifest+json"));
+
+    /**
+     * Unity's loader requests these names, and expects the browser to decompress the files. Any other compressed file,
+     * such as {@code level.json.gz}, is a download, or the page decompresses it.
+     */
+    private static final Pattern ENCODED =
+        Pattern.compile("(?s)(.*\\.(?:m?js|css|wasm|data|mem|symbols\\.json))\\.(br|gz)");
+    private static final Pattern COMPRESSIBLE_TYPE = Pattern.compile("text/.*|.*[/+](json|xml|wasm)");
+    private static final Pattern COMPRESSIBLE_NAME =
+        Pattern.compile("(?s).*\\.(data|pck|mem|bin|glb|obj|ttf|otf|wav|ico|bmp|dll|dat|atlas|fnt|tmx|glsl|wgsl)");
+
+    private FileTypes()
+    {
+    }
+
+    /** Returns the value of {@code Content-Type}. */
+    static String typeOf(final String path)
+    {
+        final Matcher encoded = ENCODED.matcher(nameOf(path));
+        final String type = lookUp(encoded.matches() ? encoded.group(1) : nameOf(path)).orElse(BYTES);
+        return type.startsWith("text/") ? type + "; charset=utf-8" : type;
+    }
+
+    /** Returns the value of {@code Content-Encoding} that the name of a file implies. */
+    static Optional<String> encodingOf(final String path)
+    {
+        return Optional.of(ENCODED.matcher(nameOf(path))).filter(Matcher::matches)
+            .map((encoded) -> encoded.group(2).equals("gz") ? "gzip" : "br");
+    }
+
+    /** True if files of this type usually shrink. */
+    static boolean isCompressible(final String path)
+    {
+        return COMPRESSIBLE_NAME.matcher(nameOf(path)).matches() ||
+            lookUp(nameOf(path)).filter(COMPRESSIBLE_TYPE.asMatchPredicate()).isPresent();
+    }
+
+    /** True if a path ends with the extension of a known type. */
+    static boolean hasKnownExtension(final String path)
+    {
+        return lookUp(nameOf(path)).isPresent();
+    }
+
+    private static Optional<String> lookUp(final String name)
+    {
+        if (!name.contains("."))
+        {
+            return Optional.ofNullable(name.equals("apple-app-site-association") ? "application/json" : null);
+        }
+        final String extension = name.substring(name.lastIndexOf('.') + 1);
+        return Optional.ofNullable(FURTHER.getOrDefault(extension, MimeMapping.mimeTypeForExtension(extension)));
+    }
+
+    private static String nameOf(final String path)
+    {
+        return path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
+    }
+}

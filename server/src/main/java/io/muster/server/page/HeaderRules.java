@@ -1,0 +1,164 @@
+package io.muster.server.page;
+
+import io.muster.node.text.TextFile;
+import io.netty.handler.codec.http.HttpHeaders;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The rules of a file {@code _headers}, in the syntax of Netlify and Cloudflare Pages. Immutable. */
+final class HeaderRules
+{
+    static final String FILE = "_headers";
+
+    private static final int RULES_MAX = 1_000;
+    /** The time of a match grows with the length of the path, to the power of this number. */
+    private static final int SPLATS_MAX = 2;
+    private static final int WARNINGS_MAX = 10;
+
+    private static final Pattern ADDRESS = Pattern.compile("(?:https?://([^/]+?)(?::\\d+)?)?(/.*)");
+    private static final Pattern HEADER = Pattern.compile("([\\w-]+)\\s*:\\s*([\\t -~]*)|!\\s*([\\w-]+)");
+    private static final Pattern WILDCARD = Pattern.compile("\\*+|:[A-Za-z]\\w*");
+
+    /** The server frames its replies itself. Netlify's {@code Basic-Auth} has passwords, which must not be sent. */
+    private static final Pattern REFUSED = Pattern.compile(
+        "content-length|content-range|transfer-encoding|connection|keep-alive|upgrade|trailer|etag|date|basic-auth");
+    /** Browsers ignore these headers if they have several values. */
+    private static final Pattern SINGLE = Pattern.compile(
+        "content-(type|encoding|disposition)|cross-origin-.*|access-control-allow-origin|x-frame-options");
+
+    private final List<Rule> rules = new ArrayList<>();
+
+    /** @param value null to remove the header. */
+    private record Header(String name, String value)
+    {
+    }
+
+    /** @param names of the pattern's groups, such as {@code :splat}. */
+    private record Rule(boolean hasHost, Pattern pattern, List<String> names, List<Header> headers)
+    {
+    }
+
+    /** @param warnings receives a sentence for each of the first lines without an effect. */
+    HeaderRules(final String text, final Consumer<String> warnings)
+    {
+        final List<String> problems = new ArrayList<>();
+        final String[] lines = text.split("\n");
+        Rule rule = null;
+        for (int i = 0; i < lines.length; i++)
+        {
+            final String line = TextFile.strip(lines[i]);
+            final Matcher address = ADDRESS.matcher(line);
+            final Matcher header = HEADER.matcher(line);
+            try
+            {
+                if (address.matches())
+                {
+                    rule = null; // In case the path is refused.
+                    rule = add(address.group(1), address.group(2));
+                }
+                else if (header.matches())
+                {
+                    require(rule != null, "no valid path precedes the header");
+                    rule.headers().add(headerOf(header));
+                }
+                else if (!line.isEmpty() && !line.startsWith("#"))
+                {
+                    // The next headers belong to a wrong path, and not to the rule before it.
+                    rule = line.matches("[\\w-]+\\s*:.*") || lines[i].matches("\\s.*") ? rule : null;
+                    require(false, "expected a path that begins with a slash, or Name: value in ASCII");
+                }
+            }
+            catch (final IllegalArgumentException ex)
+            {
+                problems.add("line " + (i + 1) + " of " + FILE + " has no effect: " + ex.getMessage());
+            }
+        }
+        problems.stream().limit(WARNINGS_MAX).forEach(warnings);
+    }
+
+    private Rule add(final String hostOrNull, final String path)
+    {
+        require(rules.size() < RULES_MAX, "the limit is " + RULES_MAX + " paths");
+        final String address =
+            (hostOrNull == null ? "" : hostOrNull.toLowerCase(Locale.ROOT)) + PageRequest.decode(path);
+        final List<String> names = new ArrayList<>();
+        final StringBuilder pattern = new StringBuilder("(?s)");
+        int end = 0;
+        for (final Matcher wildcard = WILDCARD.matcher(address); wildcard.find(); end = wildcard.end())
+        {
+            final boolean isSplat = wildcard.group().startsWith("*");
+            names.add(isSplat ? ":splat" : wildcard.group());
+            pattern.append(Pattern.quote(address.substring(end, wildcard.start())))
+                .append(isSplat ? "(.*)" : "([^/]+)");
+        }
+        require(names.stream().filter(":splat"::equals).count() <= SPLATS_MAX, "the limit is two * in a path");
+        pattern.append(Pattern.quote(address.substring(end)));
+        final Rule rule = new Rule(hostOrNull != null, Pattern.compile(pattern.toString()), names, new ArrayList<>());
+        rules.add(rule);
+        return rule;
+    }
+
+    private static Header headerOf(final Matcher line)
+    {
+        final String name = (line.group(1) == null ? line.group(3) : line.group(1)).toLowerCase(Locale.ROOT);
+        require(!REFUSED.matcher(name).matches(), "a page cannot set " + name);
+        return new Header(name, line.group(2));
+    }
+
+    private static void require(final boolean holds, final String otherwise)
+    {
+        if (!holds)
+        {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    /**
+     * Replaces the headers of a reply by those of all matching rules.
+     *
+     * @param host  of the request, with or without a port.
+     * @param paths the names of the reply, each with its leading slash. A rule needs to match only one.
+     * @return a checksum of the changes; 0 if there are none.
+     */
+    int apply(final HttpHeaders reply, final String host, final List<String> paths)
+    {
+        final String hostName = host.toLowerCase(Locale.ROOT).replaceFirst(":\\d+$", "");
+        final Map<String, Set<String>> given = new LinkedHashMap<>();
+        for (final Rule rule : rules)
+        {
+            paths.stream().map((path) -> rule.pattern().matcher(rule.hasHost() ? hostName + path : path))
+                .filter(Matcher::matches).findFirst().ifPresent((match) -> collect(rule, match, given));
+        }
+        given.forEach((name, values) -> reply.set(name,
+            values.isEmpty() || name.equals("set-cookie") ? values : List.of(String.join(", ", values))));
+        return given.isEmpty() ? 0 : given.toString().hashCode();
+    }
+
+    private static void collect(final Rule rule, final Matcher match, final Map<String, Set<String>> given)
+    {
+        for (final Header header : rule.headers())
+        {
+            final Set<String> values = given.computeIfAbsent(header.name(), (name) -> new LinkedHashSet<>());
+            if (header.value() == null || SINGLE.matcher(header.name()).matches())
+            {
+                values.clear();
+            }
+            if (header.value() != null)
+            {
+                // A part of the request is escaped, so that it cannot end the header.
+                values.add(WILDCARD.matcher(header.value()).replaceAll((name) -> Matcher.quoteReplacement(
+                    rule.names().contains(name.group()) ?
+                    PageRequest.encode(match.group(rule.names().indexOf(name.group()) + 1)) : name.group())));
+            }
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package io.muster.server.page;
+
+import io.netty.handler.codec.http.HttpMethod;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Random;
+import java.util.zip.GZIPInputStream;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+/** The encodings, the tags and the headers of files. */
+class FileRepliesTest
+{
+    private static final String ACCEPT = "Accept-Encoding";
+    private static final String ENCODING = "Content-Encoding";
+    /** Too large to be hashed by the thread of the page. */
+    private static final String SCRIPT = "0123456789".repeat(30_000);
+
+    private PageVisitor visitor;
+
+    @BeforeEach
+    void open(@TempDir final Path folder) throws IOException
+    {
+        visitor = new PageVisitor(folder);
+    }
+
+    @AfterEach
+    void close()
+    {
+        visitor.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "a.framework.js.br,text/javascript; charset=utf-8,br", "a.wasm.gz,application/wasm,gzip",
+        "a.data.br,application/octet-stream,br", "a.symbols.json.gz,application/json,gzip",
+        "level.json.gz,application/octet-stream,", "a.tar.gz,application/octet-stream,", "a.AVIF,image/avif,",
+        "app.webmanifest,application/manifest+json,", ".well-known/apple-app-site-association,application/json," })
+    void shouldNameTheTypeAndTheEncodingOfAFile(final String name, final String type, final String encoding)
+        throws IOException
+    {
+        visitor.write(name, "bytes");
+
+        assertEquals("200 bytes", visitor.get("/" + name, ACCEPT, "gzip, br"));
+        assertEquals(type, visitor.header("Content-Type"));
+        assertEquals(encoding, visitor.header(ENCODING));
+        assertEquals("206 yt", visitor.get("/" + name, "Range", "bytes=1-2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = { "gzip, deflate, br|br", "gzip|gzip", "BR;q=0, *|gzip", "*|br",
+        "br; q=0.5, gzip|gzip", "identity|", "gzip;q=0|" })
+    void shouldSendTheCompressedFileThatTheBrowserPrefers(final String accepted, final String encoding)
+        throws IOException
+    {
+        visitor.write("game.wasm", "null");
+        visitor.write("game.wasm.br", "br");
+        visitor.write("game.wasm.gz", "gzip");
+
+        assertEquals("200 " + encoding, visitor.get("/game.wasm", ACCEPT, accepted));
+        assertEquals(encoding, visitor.header(ENCODING));
+        assertEquals("application/wasm", visitor.header("Content-Type"));
+        assertEquals(ACCEPT, visitor.header("Vary"));
+    }
+
+    @Test
+    void shouldIgnoreACompressedFileOfAnEarlierBuild() throws IOException
+    {
+        Files.setLastModifiedTime(visitor.write("game.wasm.br", "old"), FileTime.fromMillis(0));
+        visitor.write("game.wasm", "new");
+
+        assertEquals("200 new", visitor.get("/game.wasm", ACCEPT, "br"));
+    }
+
+    @Test
+    void shouldCompressAScriptAndDescribeItAlikeForHead() throws IOException
+    {
+        visitor.write("main.js", SCRIPT);
+
+        visitor.get("/main.js", ACCEPT, "gzip, br");
+        assertEquals(SCRIPT, new String(
+            new GZIPInputStream(new ByteArrayInputStream(visitor.body)).readAllBytes(), StandardCharsets.UTF_8));
+        assertEquals("gzip", visitor.header(ENCODING));
+        assertEquals(String.valueOf(visitor.body.length), visitor.header("Content-Length"));
+
+        final String ofGet = visitor.head.headers().entries().toString();
+        assertEquals("200 ", visitor.send(HttpMethod.HEAD, "/main.js", ACCEPT, "gzip, br"));
+        assertEquals(ofGet, visitor.head.headers().entries().toString());
+    }
+
+    @Test
+    void shouldNeverMixTheBytesOfTwoEncodings() throws IOException
+    {
+        visitor.write("main.js", SCRIPT);
+        visitor.get("/main.js");
+        final String plain = visitor.header("ETag");
+        visitor.get("/main.js", ACCEPT, "gzip");
+        final String compressed = visitor.header("ETag");
+
+        assertEquals("206 234", visitor.get("/main.js", ACCEPT, "gzip", "Range", "bytes=2-4", "If-Range", plain));
+        assertNull(visitor.header(ENCODING));
+        assertEquals("200 " + SCRIPT,
+            visitor.get("/main.js", ACCEPT, "gzip", "Range", "bytes=2-4", "If-Range", compressed));
+        assertEquals("200 " + SCRIPT, visitor.get("/main.js", "If-None-Match", compressed));
+        assertEquals("304 ", visitor.get("/main.js", ACCEPT, "gzip", "If-None-Match", "W/" + compressed));
+        assertEquals("304 ", visitor.get("/main.js", ACCEPT, "gzip", "If-None-Match", plain));
+        assertEquals(plain, visitor.header("ETag"));
+        assertEquals(ACCEPT, visitor.header("Vary"));
+    }
+
+    @Test
+    void shouldSendAFileThatDoesNotShrinkAsItIs() throws IOException
+    {
+        final byte[] noise = new byte[4_096];
+        new Random(1).nextBytes(noise);
+        Files.write(visitor.page.resolve("a.data"), noise);
+
+        visitor.get("/a.data", ACCEPT, "gzip");
+
+        assertArrayEquals(noise, visitor.body);
+        assertNull(visitor.header(ENCODING));
+    }
+
+    @Test
+    void shouldTagAFileByItsContents() throws IOException
+    {
+        final Path file = Files.setLastModifiedTime(visitor.write("a.png", "first"), FileTime.fromMillis(0));
+        visitor.get("/a.png");
+        final String tag = visitor.header("ETag");
+
+        Files.setLastModifiedTime(Files.writeString(file, "other"), FileTime.fromMillis(0));
+        assertEquals("200 other", visitor.get("/a.png", "If-None-Match", tag));
+        Files.writeString(file, "first");
+        assertEquals("304 ", visitor.get("/a.png", "If-None-Match", tag));
+    }
+
+    @Test
+    void shouldFollowTheFileOfHeadersAndNotServeIt() throws IOException
+    {
+        visitor.write("index.html", "page");
+        visitor.write("_headers", "\uFEFF# threads\r\n/\r\n  Cross-Origin-Opener-Policy: same-origin \r\n");
+        visitor.get("/room/k7xq2m", "Accept", "text/html");
+        assertEquals("same-origin", visitor.header("Cross-Origin-Opener-Policy"));
+        final String tag = visitor.header("ETag");
+        assertEquals("304 ", visitor.get("/index.html", "If-None-Match", tag));
+        assertEquals("same-origin", visitor.header("Cross-Origin-Opener-Policy"));
+        assertEquals("404 There is no such file.\n", visitor.get("/_headers", "Accept", "text/html"));
+
+        visitor.write("_headers", "");
+
+        assertEquals("200 page", visitor.get("/", "If-None-Match", tag));
+        assertNotEquals(tag, visitor.header("ETag"));
+    }
+
+    @Test
+    void shouldLetTheFileOfHeadersDecideTheEncoding() throws IOException
+    {
+        visitor.write("a.js", SCRIPT);
+        visitor.write("b.wasm.gz", "inflated by the page");
+        visitor.write("_headers", "/a.js\n  Content-Encoding: br\n/*.gz\n  ! Content-Encoding\n");
+
+        assertEquals("200 " + SCRIPT, visitor.get("/a.js", ACCEPT, "gzip, br"));
+        assertEquals("br", visitor.header(ENCODING));
+        visitor.get("/b.wasm.gz", ACCEPT, "gzip, br");
+        assertNull(visitor.header(ENCODING));
+    }
+}
