@@ -4,7 +4,9 @@
 import { changes } from './actions.mjs';
 import { changed, checkStream, dropUnusedReads, hasRole, isLive, signOut, world } from './lib/api.mjs';
 import { drawCharts } from './lib/chart.mjs';
-import { activeOperations, isDown, isInService, masters, nodes, obstacle } from './lib/cluster.mjs';
+import {
+    activeOperations, isDown, isInService, isLoneServer, isOffered, masters, nodes, obstacle
+} from './lib/cluster.mjs';
 import { drawDialog, inform } from './lib/dialog.mjs';
 import { clock, number, timeMode } from './lib/format.mjs';
 import { $, $$, html, show } from './lib/html.mjs';
@@ -53,7 +55,9 @@ const KEYS = [['Ctrl K', 'go anywhere'], ['/', 'search'], ['t', 'relative, local
     ...Object.values(PAGES).map(page => ['g ' + page.key, page.title])];
 
 const root = document.documentElement.dataset;
-const pageNow = () => world.caller === null ? signinPage : PAGES[route().page] ?? overviewPage;
+const isShown = ([path]) => path !== 'drills' || !world.cluster || isOffered('drill');
+const shownPages = () => Object.assign(Object.create(null), Object.fromEntries(Object.entries(PAGES).filter(isShown)));
+const pageNow = () => world.caller === null ? signinPage : shownPages()[route().page] ?? overviewPage;
 let isScheduled = false;
 let previousKey = '';
 
@@ -111,10 +115,13 @@ function side()
 {
     const entry = ([path, page]) => html`<li><a ${page === pageNow() && html`class="on" aria-current="page"`}
         href="${href(path)}">${icon(path)}${page.title}${badge(path)}</a></li>`;
-    const group = ([name, pages]) => html`<h2>${name}</h2><ul>${Object.entries(pages).map(entry)}</ul>`;
+    const group = ([name, pages]) => html`<h2>${name}</h2>
+        <ul>${Object.entries(pages).filter(isShown).map(entry)}</ul>`;
+    const form = isLoneServer() ? 'one server' :
+        `${masters().filter(isInService).length} of ${masters().length} masters, term ${world.cluster.term}`;
     return html`<button class="skip" data-do="skip">Skip to the page</button><div class="brand">${clusterLogo()}<div>
-        <p class="cluster">Muster</p><p class="quiet">${masters().filter(isInService).length} of ${masters().length}
-        masters, term ${world.cluster.term}</p></div><span class="nav-toggle">${tool('menu', 'menu', 'Menu')}</span>
+        <p class="cluster">Muster</p><p class="quiet">${form}</p></div>
+        <span class="nav-toggle">${tool('menu', 'menu', 'Menu')}</span>
         </div><nav aria-label="Pages">${Object.entries(GROUPS).map(group)}</nav>`;
 }
 
@@ -151,7 +158,7 @@ const ACTIONS = {
     dismiss: dismissToast,
     navigate: params => location.hash = here(params),
     copy: text => navigator.clipboard.writeText(text).then(() => toast(() => ({ kind: 'ok', title: 'Copied', text }))),
-    palette: () => openPalette(PAGES),
+    palette: () => openPalette(shownPages()),
     theme: () => root.theme = cycle('theme', ['system', 'light', 'dark'], root.theme),
     times: () => cycle('times', ['relative', 'local', 'UTC'], timeMode()),
     keys: () => inform('Keys', facts(KEYS.map(([keys, purpose]) => [html`<kbd>${keys}</kbd>`, purpose]))),

@@ -26,6 +26,9 @@ let retryAt = 0;
 const silentMs = () => performance.now() - receivedAt;
 const sessionHeader = () => ({ [SESSION_HEADER]: localStorage.getItem(SESSION_ITEM) ?? 'none' });
 
+/** Returns the address of a path of the admin process. Behind a proxy the console may lie below a prefix. */
+export const urlOf = path => new URL('..' + path, import.meta.url).href;
+
 export const changed = () => dispatchEvent(new Event('changed'));
 export const hasRole = roles =>
     roles.split('|').some(role => world.caller?.role === role || ROLES[world.caller?.role]?.includes(role));
@@ -36,7 +39,7 @@ export const nowMs = () => world.cluster.timeMs + silentMs();
 
 export function send(method, path, body, headers = {})
 {
-    return fetch(path, {
+    return fetch(urlOf(path), {
         method,
         body,
         signal: AbortSignal.timeout(TIMEOUT_MS),
@@ -147,7 +150,7 @@ async function openStream()
 {
     closeStream();
     const opened = stream = new AbortController();
-    await fetch('/v1/events?topics=monitor', { headers: sessionHeader(), signal: opened.signal })
+    await fetch(urlOf('/v1/events?topics=monitor'), { headers: sessionHeader(), signal: opened.signal })
         .then(readEvents).catch(() => null);
     if (stream === opened)
     {

@@ -16,6 +16,21 @@ export const lagOf = (master, key = 'applied_position') => Math.max(0, world.clu
 export const nodes = () => world.cluster.processes.filter(process => process.kind !== 'master')
     .sort((a, b) => isDown(b) - isDown(a) || isInService(a) - isInService(b));
 
+export const isLoneServer = () => world.cluster.isServer && masters().length === 1;
+
+const hasPeer = name => nodes().some(node => node.name !== name && node.kind === processOf(name)?.kind);
+
+/** False for an action that this form of cluster always refuses, so that no page shows its button. */
+export function isOffered(action, target)
+{
+    if (['start', 'stop', 'restart', 'replace', 'replaceMaster', 'drill'].includes(action))
+    {
+        return !world.cluster.isServer;
+    }
+    return ['promote', 'demote'].includes(action) ? masters().length > 1 :
+        action !== 'drain' || !isLoneServer() || hasPeer(target);
+}
+
 /** The log knows nodes by their ids only. */
 export const targetOf = operation => operation.target.replace(/^node-(\d+)$/, (_, id) => nodeName(Number(id)))
     .replace(/^account-(\d+)$/, (target, id) => nameOf(id) ?? target);

@@ -1,5 +1,6 @@
 // Captured messages of a user or an instance.
 
+import { urlOf } from './api.mjs';
 import { clock, plain, when } from './format.mjs';
 import { html } from './html.mjs';
 import { link, quiet } from './parts.mjs';
@@ -11,7 +12,7 @@ const FIELDS_MAX = 110;
 const PAYLOAD_MAX = 600;
 
 /** Returns a promise of a schema of the protocol: muster or samples. */
-export const loadSchema = async name => new Schema(await (await fetch(`/sdk/${name}.xml`)).text());
+export const loadSchema = async name => new Schema(await (await fetch(urlOf(`/sdk/${name}.xml`))).text());
 
 let samples = null;
 loadSchema('samples').then(schema => samples = schema);

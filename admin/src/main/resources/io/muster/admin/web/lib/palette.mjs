@@ -18,7 +18,7 @@ function entries(pages, text)
         ...nodes().map(({ name }) => to(name, 'nodes/' + name)),
         ...masters().map(({ name }) => action('Promote ' + name, 'promote', name)),
         ...nodes().map(({ name }) => action('Drain ' + name, 'drain', name))
-    ].filter(({ name }) => name.toLowerCase().includes(text.toLowerCase()));
+    ].filter(({ name, markup }) => markup && name.toLowerCase().includes(text.toLowerCase()));
     const byId = [to('Instance ' + text, 'instances/' + text), to('User ' + text, 'users/' + text),
         to('Account ' + text, 'accounts/' + text)];
     const all = /^\d+$/.test(text) ? [...byId, ...named] : [...named, to('User ' + text, 'users', `name="${text}"`)];

@@ -1,7 +1,7 @@
 // The parts of pages. Each is a function from values to markup.
 
 import { hasRole } from './api.mjs';
-import { nodeName, obstacle } from './cluster.mjs';
+import { isOffered, nodeName, obstacle } from './cluster.mjs';
 import { capitalized } from './format.mjs';
 import { html } from './html.mjs';
 import { icon, shape } from './icons.mjs';
@@ -36,12 +36,13 @@ export const copyable = text => html`<button class="id" type="button" data-do="c
 export const cli = command => html`<span class="cli"><code>${command}</code><button class="btn quiet icon-only"
     type="button" data-do="copy" data-arg="${command}" aria-label="Copy the command">${icon('copy')}</button></span>`;
 
-/** A button for an action. If that is not available, the button remains and gives the reason. */
+/** A button for an action. If that is not available at present, the button remains and gives the reason. */
 export function button(label, action, arg = '', kind = 'small', role = 'operator')
 {
     const reason = obstacle(role);
-    return html`<button class="btn ${kind}" type="button" data-do="${action}" data-arg="${arg}"
-        ${reason && html`aria-disabled="true" title="${reason}"`}>${reason && icon('lock')}${label}</button>`;
+    return isOffered(action, arg) && html`<button class="btn ${kind}" type="button" data-do="${action}"
+        data-arg="${arg}" ${reason && html`aria-disabled="true" title="${reason}"`}
+        >${reason && icon('lock')}${label}</button>`;
 }
 
 /** A bar from 0 to 1. It is drawn with attributes, since the page permits no inline style. */

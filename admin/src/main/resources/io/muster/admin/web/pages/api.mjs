@@ -1,6 +1,6 @@
 // Lists the endpoints of the OpenAPI document, and calls them.
 
-import { changed, hasRole, read, send } from '../lib/api.mjs';
+import { changed, hasRole, read, send, urlOf } from '../lib/api.mjs';
 import { ask } from '../lib/dialog.mjs';
 import { span } from '../lib/format.mjs';
 import { $, html } from '../lib/html.mjs';
@@ -74,7 +74,7 @@ function pathOf({ path, parameters }, values)
 const curl = (endpoint, values) => ['curl -H "Authorization: Bearer $TOKEN"',
     endpoint.method === 'POST' && '-X POST -H "Idempotency-Key: $(uuidgen)"',
     values.body && '--json ' + quoted(values.body.replace(/\n\s*/g, '')),
-    quoted(location.origin + pathOf(endpoint, values))].filter(Boolean).join(' ');
+    quoted(urlOf(pathOf(endpoint, values)))].filter(Boolean).join(' ');
 
 async function run(endpoint, values)
 {

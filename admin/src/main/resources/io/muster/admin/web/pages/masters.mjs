@@ -1,7 +1,7 @@
 // Compares the masters, and lists elections and backups.
 
 import { read, world } from '../lib/api.mjs';
-import { events, isDown, isInService, lagOf, masters } from '../lib/cluster.mjs';
+import { events, isDown, isInService, isLoneServer, lagOf, masters } from '../lib/cluster.mjs';
 import { bytes, capitalized, number, span, when } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
 import { lanes } from '../lib/lanes.mjs';
@@ -36,7 +36,8 @@ const ROWS = [
 export function view()
 {
     const { leader, term, failureTolerance } = world.cluster;
-    const lead = `${leader ?? 'No master'} leads in term ${term}. ${masters().filter(isInService).length} of
+    const lead = isLoneServer() ? 'This server has one master.' :
+        `${leader ?? 'No master'} leads in term ${term}. ${masters().filter(isInService).length} of
         ${masters().length} are in service, and ${failureTolerance || 'none'} may fail.`;
     return html`${head(title, lead, button('Take a snapshot', 'snapshot', '', ''))}
         ${panel('The log', lanes(), 'distance of each master from the newest position')}

@@ -2,8 +2,8 @@
 
 import { isLive, world } from '../lib/api.mjs';
 import { sparkline } from '../lib/chart.mjs';
-import { activeOperations, events, isDown, isInService, nodes, processOf } from '../lib/cluster.mjs';
-import { number, plural, rate, span } from '../lib/format.mjs';
+import { activeOperations, events, isDown, isInService, isLoneServer, nodes, processOf } from '../lib/cluster.mjs';
+import { capitalized, number, plural, rate, span } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
 import { KINDS } from '../lib/kinds.mjs';
 import { shape } from '../lib/icons.mjs';
@@ -24,18 +24,21 @@ export function view()
     const rates = rateCharts();
     const more = (path, text) => link(href(path), text, 'more');
     return html`${verdict()}${figures(rates.series)}<div class="cols main-side">
-        ${panel('The log', lanes(), 'distance of each master from the newest position', more('masters', 'Masters'))}
+        ${isLoneServer() ? panel('This server', facts(reported(), 'reported'), '', more('masters', 'Backups')) :
+            panel('The log', lanes(), 'distance of each master from the newest position', more('masters', 'Masters'))}
         ${panel('Needs attention', attention())}</div>
         ${box(html`<div class="charts">${rates.latency}${rates.commands}${rates.packets}</div>`)}${rates.controls}
         <div class="cols main-side">${panel('Nodes', tiles(), '', more('nodes', 'Nodes'))}
         ${panel('Latest events', eventList(events().slice(0, EVENTS_SHOWN)), '', more('timeline', 'Timeline'))}</div>`;
 }
 
+const reported = () => Object.entries(world.cluster.facts ?? {}).map(([topic, text]) => [capitalized(topic), text]);
+
 function summary()
 {
     const { alerts: [alert], processes, failureTolerance } = world.cluster;
     const other = processes.find(process => !isInService(process));
-    const tolerance = failureTolerance ?
+    const tolerance = isLoneServer() ? 'One process runs all nodes.' : failureTolerance ?
         `${plural(failureTolerance, 'master')} may fail now without any loss.` : 'No master may fail now.';
     if (!isLive())
     {
@@ -56,10 +59,12 @@ function verdict()
 {
     const [kind, text, advice] = summary();
     const { leader, term, failureTolerance, strictNotice } = world.cluster;
-    const values = [['Leader', leader ?? 'none'], ['Term', term], ['Failure tolerance', failureTolerance]];
+    const values = isLoneServer() ? [] :
+        [['Leader', leader ?? 'none'], ['Term', term], ['Failure tolerance', failureTolerance]];
     return html`<section class="verdict v-${kind}" aria-live="polite">${shape(kind)}<div><h1>${text}</h1>
-        <p>${advice}</p>${strictNotice && html`<p class="quiet">${strictNotice}</p>`}</div><dl class="may-lose">
-        ${values.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl></section>`;
+        <p>${advice}</p>${strictNotice && html`<p class="quiet">${strictNotice}</p>`}</div>
+        ${values.length > 0 && html`<dl class="may-lose">
+        ${values.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`}</section>`;
 }
 
 function figures(series)
@@ -98,11 +103,12 @@ function attention()
     return html`<div class="calm">${shape('ok')}<p><b>Nothing.</b> Alerts and running operations appear here.</p></div>
         ${facts([['Room on session nodes', room('session')], ['Room on game nodes', room('game')],
             worlds.length && ['World nodes in service', `${worlds.filter(isInService).length} of ${worlds.length}`],
+            ...isLoneServer() ? [] : reported(),
             ['Builds', [...new Set(processes.map(process => process.build))].join(', ')]], 'coming')}`;
 }
 
-const alertItem = ({ target, isCritical, text, advice }) => html`<li>${shape(isCritical ? 'bad' : 'warn')}<div>
-    <p><b>${text}</b></p><p class="quiet">${advice}</p><p class="todo-actions">
+const alertItem = ({ name, target, isCritical, text, advice }) => html`<li>${shape(isCritical ? 'bad' : 'warn')}<div>
+    <p><b>${text}</b> <code class="quiet">${name}</code></p><p class="quiet">${advice}</p><p class="todo-actions">
     ${target && isDown(processOf(target)) && button(`Start ${target}…`, 'start', target)}</p></div></li>`;
 
 const tiles = () => !nodes().length ? noNodes() : html`<ul class="tiles">${nodes().map(node => html`<li>
