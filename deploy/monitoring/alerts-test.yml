@@ -184,8 +184,8 @@ tests:
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
   - interval: 1m
     input_series:
-      - {series: 'muster_session_connections{cluster="good"}', values: 80x60}
-      - {series: 'muster_session_connections{cluster="bad"}', values: 90x60}
+      - {series: 'muster_session_users{cluster="good"}', values: 80x60}
+      - {series: 'muster_session_users{cluster="bad"}', values: 90x60}
       - {series: 'muster_session_connections_limit{cluster="good"}', values: 100x60}
       - {series: 'muster_session_connections_limit{cluster="bad"}', values: 100x60}
     promql_expr_test:
@@ -496,5 +496,70 @@ tests:
       - {series: 'muster_standbys_missing{cluster="bad",code="SNAPSHOT_MISSING"}', values: 4x60}
     promql_expr_test:
       - expr: count by (cluster) (ALERTS{alertname="MusterStandbysMissing",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  # A server backs up every six hours.
+  - interval: 1m
+    input_series:
+      - {series: 'up{cluster="good",job="muster"}', values: 1x60}
+      - {series: 'muster_backup_last_success_timestamp_seconds{cluster="good"}', values: -18000x60}
+      - {series: 'muster_backup_verified_timestamp_seconds{cluster="good"}', values: -18000x60}
+      - {series: 'up{cluster="bad",job="muster"}', values: 1x60}
+      - {series: 'muster_backup_last_success_timestamp_seconds{cluster="bad"}', values: -18000x60}
+      - {series: 'muster_backup_verified_timestamp_seconds{cluster="bad"}', values: -18000x60}
+      - {series: 'muster_alert{cluster="good",alert="MusterBackupOld"}', values: 0x60}
+      - {series: 'muster_alert{cluster="bad",alert="MusterBackupOld"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterBackupOld",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  # A new server has no backup yet, and another has a damaged one.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_alert{cluster="good",alert="MusterBackupOld"}', values: 0x60}
+      - {series: 'muster_alert{cluster="bad",alert="MusterBackupOld"}', values: 0x60}
+      - {series: 'muster_backup_intact{cluster="good"}', values: 0x60}
+      - {series: 'muster_backup_intact{cluster="bad"}', values: 0x60}
+      - {series: 'muster_backup_directories{cluster="good"}', values: 0x60}
+      - {series: 'muster_backup_directories{cluster="bad"}', values: 3x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterBackupOld",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  # A server renews a certificate that lives for six days.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_certificate_expiry_timestamp_seconds{cluster="good"}', values: 400000x60}
+      - {series: 'muster_certificate_expiry_timestamp_seconds{cluster="bad"}', values: 400000x60}
+      - {series: 'muster_alert{cluster="good",alert="MusterCertificate"}', values: 0x60}
+      - {series: 'muster_alert{cluster="bad",alert="MusterCertificate"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterCertificate",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_alert{cluster="good",alert="MusterDiskLow"}', values: 0x60}
+      - {series: 'muster_alert{cluster="bad",alert="MusterDiskLow"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterDiskLow",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_ready{cluster="good",kind="game"}', values: 0x60}
+      - {series: 'muster_ready{cluster="bad",kind="game"}', values: 0x60}
+      - {series: 'muster_draining{cluster="good",kind="game"}', values: 0x60}
+      - {series: 'muster_draining{cluster="bad",kind="game"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterNoNode",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_game_standbys_diverged_total{cluster="good"}', values: 0x60}
+      - {series: 'muster_game_standbys_diverged_total{cluster="bad"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterStandbyDiverged",alertstate="firing",severity="ticket"})
         eval_time: 45m
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]

@@ -11,6 +11,15 @@ groups:
         annotations:
           summary: No master leads, so logins and joins wait
           runbook: docs/operating/monitoring.md#musternoleader
+      - alert: MusterNoNode
+        expr: >-
+          count by (cluster, kind) (up{job="muster",kind=~"session|game"} or muster_ready{kind=~"session|game"})
+          unless count by (cluster, kind) (muster_draining == 0)
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: No session node or no game node is in service, so new players cannot play
+          runbook: docs/operating/monitoring.md#musternonode
       - alert: MusterNotReleased
         expr: muster_master_witness_delay_seconds > 10 and muster_master_is_leader == 1
         labels: {severity: page}
@@ -81,6 +90,18 @@ groups:
         annotations:
           summary: The disk of a master will be full within four hours
           runbook: docs/operating/monitoring.md#musterdiskfills
+      - alert: MusterDiskLow
+        expr: muster_alert{alert="MusterDiskLow"} == 1
+        labels: {severity: page}
+        annotations:
+          summary: The disk of a node is almost full
+          runbook: docs/operating/monitoring.md#musterdisklow
+      - alert: MusterDiskRunsOut
+        expr: muster_alert{alert="MusterDiskRunsOut"} == 1
+        labels: {severity: ticket}
+        annotations:
+          summary: The disk of a server lasts less than 14 days
+          runbook: docs/operating/monitoring.md#musterdiskrunsout
       - alert: MusterShmFills
         expr: >-
           aeron_mapped_bytes / ignoring (dir) muster_disk_size_bytes{dir="driver"} > 0.8
@@ -100,16 +121,40 @@ groups:
           runbook: docs/operating/monitoring.md#mustersnapshotold
       - alert: MusterBackupOld
         # Each cluster must show a recent backup, so the alert also fires if the series are gone.
+        # A server with a schedule compares the age with its own interval, so only damage is left to check here.
         expr: >-
-          count by (cluster) (up{job="muster"} or muster_backup_verified_timestamp_seconds)
+          count by (cluster) (muster_alert{alert="MusterBackupOld"} == 1)
+          or count by (cluster) (muster_backup_intact == 0 and muster_backup_directories > 0
+          and on (cluster) muster_alert{alert="MusterBackupOld"})
+          or count by (cluster) (up{job="muster"} or muster_backup_verified_timestamp_seconds)
+          unless count by (cluster) (muster_alert{alert="MusterBackupOld"})
           unless (time() - max by (cluster) (muster_backup_last_success_timestamp_seconds) <= 2 * 3600
           and time() - max by (cluster) (muster_backup_verified_timestamp_seconds) <= 26 * 3600)
-          or on () absent(muster_backup_verified_timestamp_seconds)
+          or on () (absent(muster_backup_verified_timestamp_seconds)
+          unless on () muster_alert{alert="MusterBackupOld"})
         for: 15m
         labels: {severity: page}
         annotations:
           summary: The newest backup is old, damaged or missing
           runbook: docs/operating/monitoring.md#musterbackupold
+      - alert: MusterBackupFailed
+        expr: muster_alert{alert="MusterBackupFailed"} == 1
+        labels: {severity: ticket}
+        annotations:
+          summary: The last backup of a server has failed
+          runbook: docs/operating/monitoring.md#musterbackupfailed
+      - alert: MusterBackupsDropped
+        expr: muster_alert{alert="MusterBackupsDropped"} == 1
+        labels: {severity: ticket}
+        annotations:
+          summary: A server has deleted older backups for lack of space
+          runbook: docs/operating/monitoring.md#musterbackupsdropped
+      - alert: MusterUploadFailed
+        expr: muster_alert{alert="MusterUploadFailed"} == 1
+        labels: {severity: ticket}
+        annotations:
+          summary: A backup of a server has not reached its remote store
+          runbook: docs/operating/monitoring.md#musteruploadfailed
       - alert: MusterControlSlow
         expr: >-
           histogram_quantile(0.99, sum by (cluster, le) (rate(muster_control_seconds_bucket[5m]))) > 0.1
@@ -158,7 +203,8 @@ groups:
           summary: A match node has missed results, so its ratings differ from those of the others
           runbook: docs/operating/monitoring.md#musterresultsmissed
       - alert: MusterFull
-        expr: muster_session_connections / muster_session_connections_limit > 0.85
+        # Idle connections of the page give way to players, so only users count.
+        expr: muster_session_users / muster_session_connections_limit > 0.85
         for: 5m
         labels: {severity: ticket, limit: connections}
         annotations:
@@ -302,6 +348,12 @@ groups:
         annotations:
           summary: Instances stay without their standbys, although another game node is up
           runbook: docs/operating/monitoring.md#musterstandbysmissing
+      - alert: MusterStandbyDiverged
+        expr: muster_game_standbys_diverged_total > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: A standby has differed from its primary, so a game is not deterministic
+          runbook: docs/operating/monitoring.md#musterstandbydiverged
       - alert: MusterDrainStuck
         expr: >-
           muster_draining == 1 and (muster_game_instances > 0 or muster_session_users > 0)
@@ -326,11 +378,34 @@ groups:
           summary: A higher feature level has been possible for a week
           runbook: docs/operating/monitoring.md#musterupgradeunfinished
       - alert: MusterCertificate
-        expr: (muster_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400
+        # A process judges its certificate itself, since it may renew short-lived ones. Earlier builds do not.
+        expr: >-
+          muster_alert{alert="MusterCertificate"} == 1
+          or (muster_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400
+          unless ignoring (alert) muster_alert{alert="MusterCertificate"}
         labels: {severity: ticket}
         annotations:
           summary: The certificate of a session node or of the admin process expires within 14 days
           runbook: docs/operating/monitoring.md#mustercertificate
+      - alert: MusterRenewalFailed
+        expr: muster_alert{alert="MusterRenewalFailed"} == 1
+        labels: {severity: ticket}
+        annotations:
+          summary: A server could not obtain or renew its certificate
+          runbook: docs/operating/monitoring.md#musterrenewalfailed
+      - alert: MusterProxyUnlisted
+        expr: muster_alert{alert="MusterProxyUnlisted"} == 1
+        labels: {severity: ticket}
+        annotations:
+          summary: Players behind a proxy count as one address
+          runbook: docs/operating/monitoring.md#musterproxyunlisted
+      - alert: MusterHostsFile
+        expr: muster_alert{alert="MusterHostsFile"} == 1
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: The admin process cannot read its list of nodes
+          runbook: docs/operating/monitoring.md#musterhostsfile
       - alert: MusterLogins
         expr: increase(muster_logins_failed_total[5m]) > 20
         labels: {severity: ticket}

@@ -1,5 +1,6 @@
 package io.muster.admin;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.node.alert.NodeAlerts;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.process.Node;
@@ -55,7 +56,7 @@ public final class AdminNode implements Node
     @Override
     public String start(final ErrorHandler onFailure)
     {
-        server = AdminServer.start(settings, auditOut, SystemNanoClock.INSTANCE);
+        server = AdminServer.start(settings, auditOut, SystemNanoClock.INSTANCE, alerts);
         return "admin " + url();
     }
 
@@ -63,6 +64,12 @@ public final class AdminNode implements Node
     public String metrics()
     {
         return server.metrics();
+    }
+
+    /** Returns the reply of {@code /v1/monitor}, which is up to ten seconds old. Call it after the start. */
+    public JsonNode state()
+    {
+        return server.state();
     }
 
     @Override

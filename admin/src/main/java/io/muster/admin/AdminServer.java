@@ -1,10 +1,12 @@
 package io.muster.admin;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.admin.access.Authenticator;
 import io.muster.admin.access.RequestCredentials;
 import io.muster.admin.access.TokenFile;
 import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.admin.web.ConsoleFiles;
+import io.muster.node.alert.NodeAlerts;
 import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -66,12 +68,26 @@ public final class AdminServer implements AutoCloseable
      */
     public static AdminServer start(final AdminSettings settings, final PrintStream auditOut, final NanoClock clock)
     {
+        return start(settings, auditOut, clock, null);
+    }
+
+    /** @param ofServerOrNull the alerts of the server that contains this API. Its master exports them. */
+    static AdminServer start(
+        final AdminSettings settings,
+        final PrintStream auditOut,
+        final NanoClock clock,
+        final NodeAlerts ofServerOrNull)
+    {
+        final boolean isInServer = ofServerOrNull != null;
+        final NodeAlerts alerts = isInServer ? ofServerOrNull : new NodeAlerts();
         final CertificateWatcher<KeyCertOptions> certificate = certificate(settings);
+        certificate.reportTo(alerts);
         final VertxOptions options = new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(WORKERS);
         options.getFileSystemOptions().setFileCacheDir(ScratchDirectory.ofThisProcess().resolve("vertx").toString());
         final Vertx vertx = Vertx.vertx(options);
         final LocalCluster cluster = LocalCluster.ofMasters(settings.masters(), Path.of(settings.statusTokenFile()));
-        final ClusterMonitor monitor = new ClusterMonitor(cluster, settings.hostsFile(), settings.timelineFile());
+        final ClusterMonitor monitor =
+            new ClusterMonitor(cluster, settings.hostsFile(), settings.timelineFile(), alerts, isInServer);
         try
         {
             final OpenAPIContract contract = await(OpenAPIContract.builder(vertx)
@@ -87,7 +103,8 @@ public final class AdminServer implements AutoCloseable
             final BackupWatch backups =
                 new BackupWatch(Path.of(settings.backupDir()), clock, BackupWatch::inBackground);
             final MetricsPage metrics = new MetricsPage(vertx, settings.statusTokenFile(), credentials, audit,
-                List.of(monitor::writeTo, certificate::writeTo, backups::writeTo));
+                List.of(monitor::writeTo, certificate::writeTo, backups::writeTo,
+                isInServer ? (text) -> {} : alerts::writeTo));
             final HttpServer server = vertx.createHttpServer(options(certificate.context())).requestHandler((request) ->
             {
                 if (!files.serve(request) && !metrics.serve(request))
@@ -144,6 +161,11 @@ public final class AdminServer implements AutoCloseable
     String metrics()
     {
         return metrics.text();
+    }
+
+    JsonNode state()
+    {
+        return monitor.unwatchedState();
     }
 
     public int port()

@@ -1,5 +1,6 @@
 package io.muster.admin.monitor;
 
+import io.muster.node.alert.AlertKind;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.report.FillingTable;
 
@@ -10,15 +11,22 @@ import java.util.List;
 /**
  * A condition that needs the attention of an operator.
  *
+ * @param name of its rule and its runbook.
  * @param target the name of a process, or empty for the cluster.
  * @param isCritical true if players notice it.
  * @param text the same for as long as the condition holds.
  */
-record ClusterAlert(String target, boolean isCritical, String text, String advice)
+record ClusterAlert(String name, String target, boolean isCritical, String text, String advice)
 {
     private static final long BEHIND_BYTES = 8 << 20;
     private static final double FULL = 0.85;
     private static final long CRASH_SHOWN_MS = 15 * 60_000;
+
+    ClusterAlert(
+        final AlertKind kind, final String target, final boolean isCritical, final String text, final String advice)
+    {
+        this(kind.rule, target, isCritical, text, advice);
+    }
 
     /** Returns the alerts of a reading, the critical ones first. */
     static List<ClusterAlert> of(final ClusterReading cluster)
@@ -26,12 +34,14 @@ record ClusterAlert(String target, boolean isCritical, String text, String advic
         final List<ClusterAlert> alerts = new ArrayList<>();
         if (cluster.masters().stream().allMatch(ProcessReading::isDown))
         {
-            alerts.add(new ClusterAlert("", true, "No master replies to the admin process", "All masters are down, or" +
+            alerts.add(new ClusterAlert(AlertKind.NO_LEADER, "", true,
+                "No master replies to the admin process", "All masters are down, or" +
                 " its network or node.statusTokenFile is wrong. The records of the nodes are old."));
         }
         else if (cluster.leader().isEmpty())
         {
-            alerts.add(new ClusterAlert("", true, "No master leads", "Running games continue, but players cannot log" +
+            alerts.add(new ClusterAlert(AlertKind.NO_LEADER, "", true,
+                "No master leads", "Running games continue, but players cannot log" +
                 " in, create or join. A majority of the masters must be up: start those that are down."));
         }
         for (final ProcessKind processKind : ProcessKind.registered())
@@ -40,20 +50,22 @@ record ClusterAlert(String target, boolean isCritical, String text, String advic
             if (processKind.isRequired() && cluster.leader().isPresent() &&
                 cluster.processes().stream().noneMatch((node) -> node.kind().equals(kind) && node.state().equals("up")))
             {
-                alerts.add(new ClusterAlert("", true, "No " + kind + " node is in service",
+                alerts.add(new ClusterAlert(AlertKind.NO_NODE, "", true, "No " + kind + " node is in service",
                     "New players cannot play. Start a " + kind + " node, or cancel its drain."));
             }
         }
         cluster.leader().ifPresent((leader) -> FillingTable.ofStatus(leader.status()).forEach((it) -> alerts.add(
-            new ClusterAlert("", it.records() >= it.limit(),
+            new ClusterAlert(AlertKind.FULL, "", it.records() >= it.limit(),
                 "The table " + it.table() + (it.records() >= it.limit() ? " is full" : " is filling up"),
                 it.advice()))));
+        alerts.addAll(ReportedAlerts.of(cluster));
         alerts.addAll(StoreAlerts.of(cluster));
         alerts.addAll(StandbyAlerts.of(cluster));
         cluster.processes().forEach((process) -> alerts.addAll(of(cluster, process)));
         cluster.crashes().stream().filter((crash) -> crash.path("ageMs").asLong() < CRASH_SHOWN_MS)
             .map((crash) -> crash.path("game").asText()).distinct()
-            .forEach((game) -> alerts.add(new ClusterAlert("", false, "The game " + game + " has crashed",
+            .forEach((game) -> alerts.add(new ClusterAlert(AlertKind.GAME_CRASHED, "", false,
+                "The game " + game + " has crashed",
                 "The page Crashes and ./muster crashes have the stack trace, and the command that replays the crash." +
                 " This alert ends 15 minutes after the last crash.")));
         alerts.sort(Comparator.comparing((alert) -> !alert.isCritical));
@@ -66,30 +78,43 @@ record ClusterAlert(String target, boolean isCritical, String text, String advic
         if (process.isDown())
         {
             // Its other values are missing or old.
-            return List.of(new ClusterAlert(name, false, name + " is down", process.isMaster() ?
+            return List.of(new ClusterAlert(AlertKind.UP, name, false, name + " is down", process.isMaster() ?
                 "Start it before another master fails. It copies the missing log by itself." :
                 "Start it, unless it was stopped on purpose. Its log has the reason."));
         }
         final List<ClusterAlert> alerts = new ArrayList<>();
         if (process.number("disagreements_total") > 0)
         {
-            alerts.add(new ClusterAlert(name, true, name + " has seen replicas with different data",
+            alerts.add(new ClusterAlert(AlertKind.REPLICAS_DISAGREE, name, true,
+                name + " has seen replicas with different data",
                 "Do not restart anything. Copy the directories, and compare them with ./muster replay diff."));
         }
         if (process.isMaster() && cluster.lagBytes(process) > BEHIND_BYTES)
         {
-            alerts.add(new ClusterAlert(name, false, name + " is more than 8 MiB behind",
+            alerts.add(new ClusterAlert(AlertKind.REPLICA_BEHIND, name, false, name + " is more than 8 MiB behind",
                 "Check its disk and processor if it does not catch up."));
         }
         if (process.status().has("problem"))
         {
-            alerts.add(
-                new ClusterAlert(name, false, name + " is not healthy", process.status().path("problem").asText()));
+            alerts.add(new ClusterAlert(AlertKind.UP, name, false,
+                name + " is not healthy", process.status().path("problem").asText()));
         }
-        if (process.row().path("load").asLong() > FULL * process.row().path("capacity").asLong())
+        // The masters do not count the tickets of a match node.
+        final long load = Math.max(process.row().path("load").asLong(), process.number("tickets"));
+        if (process.row().has("capacity") && load > FULL * process.row().path("capacity").asLong())
         {
-            alerts.add(
-                new ClusterAlert(name, false, name + " is more than 85 % full", "Add a node, or raise its limit."));
+            alerts.add(new ClusterAlert(AlertKind.FULL, name, false, name + " is more than 85 % full",
+                "Add a node, or raise its limit."));
+        }
+        if (process.number("capture_suspended") > 0)
+        {
+            alerts.add(new ClusterAlert(AlertKind.CAPTURE_LOST, name, false, name + " does not capture",
+                "Players are not affected, but replays have gaps. Free space in capture.dir."));
+        }
+        if (process.number("results_missed_total") > 0)
+        {
+            alerts.add(new ClusterAlert(AlertKind.RESULTS_MISSED, name, false, name + " has missed results",
+                "Its ratings of visitors are wrong. Give it a copy of the ratings of another match node."));
         }
         return alerts;
     }

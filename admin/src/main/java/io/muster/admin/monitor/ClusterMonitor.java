@@ -1,6 +1,8 @@
 package io.muster.admin.monitor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.alert.AlertKind;
+import io.muster.node.alert.NodeAlerts;
 import io.muster.node.error.CodedException;
 import io.muster.node.metrics.MetricsText;
 import io.muster.operations.find.Replicas;
@@ -43,13 +45,25 @@ public final class ClusterMonitor implements AutoCloseable
     private final LocalCluster masters;
     private final String hostsFile;
     private final Timeline timeline;
+    private final NodeAlerts own;
+    private final boolean isInServer;
+    private boolean hasHostAgents;
 
     /**
      * @param hostsFile    has the status pages of the nodes; empty: only the masters are read.
      * @param timelineFile keeps the events across restarts; empty: none.
+     * @param own          the alerts of this process.
+     * @param isInServer   true if this process is a server, whose master has these alerts on its status page.
      */
-    public ClusterMonitor(final LocalCluster masters, final String hostsFile, final String timelineFile)
+    public ClusterMonitor(
+        final LocalCluster masters,
+        final String hostsFile,
+        final String timelineFile,
+        final NodeAlerts own,
+        final boolean isInServer)
     {
+        this.own = own;
+        this.isInServer = isInServer;
         this.masters = masters;
         cluster = new AtomicReference<>(masters);
         this.hostsFile = hostsFile;
@@ -79,6 +93,12 @@ public final class ClusterMonitor implements AutoCloseable
     public ObjectNode state()
     {
         unwatchedS.set(0);
+        return state.get();
+    }
+
+    /** Returns the state as {@link #state} does, for a reader that needs no reading each second. */
+    public ObjectNode unwatchedState()
+    {
         return state.get();
     }
 
@@ -117,8 +137,8 @@ public final class ClusterMonitor implements AutoCloseable
         {
             if (seconds <= 1 || seconds % UNWATCHED_INTERVAL_S == 0)
             {
-                final List<ClusterAlert> ofHostsFile = readHostsFile();
-                onReading(reader.read(cluster()), ofHostsFile);
+                readHostsFile();
+                onReading(reader.read(cluster()));
             }
         }
         catch (final RuntimeException ex)
@@ -131,21 +151,27 @@ public final class ClusterMonitor implements AutoCloseable
         }
     }
 
-    /** Returns an alert if the file is invalid. Its last valid content remains in use. */
-    private List<ClusterAlert> readHostsFile()
+    /** Raises an alert if the file is invalid. Its last valid content remains in use. */
+    private void readHostsFile()
     {
+        if (hostsFile.isEmpty())
+        {
+            return;
+        }
         try
         {
-            cluster.set(hostsFile.isEmpty() ? masters : HostsFile.read(Path.of(hostsFile)).cluster());
-            return List.of();
+            final HostsFile hosts = HostsFile.read(Path.of(hostsFile));
+            cluster.set(hosts.cluster());
+            hasHostAgents = hosts.hasAgents();
+            own.set(AlertKind.HOSTS_FILE, null);
         }
         catch (final CodedException ex)
         {
-            return List.of(new ClusterAlert("", false, "admin.hostsFile cannot be read", ex.getMessage()));
+            own.set(AlertKind.HOSTS_FILE, ex.getMessage());
         }
     }
 
-    private void onReading(final ClusterReading now, final List<ClusterAlert> ofHostsFile)
+    private void onReading(final ClusterReading now)
     {
         final RateSample sample = sampler.sample(now);
         history.add(sample);
@@ -160,8 +186,9 @@ public final class ClusterMonitor implements AutoCloseable
         RateSample.NAMES.forEach((name) -> rates.put(name, sample.rounded(name)));
         json.putArray("processes").addAll(now.processes().stream().map(now::toJson).toList());
         json.putArray("operations").addAll(now.operations());
-        json.set("alerts", JSON.valueToTree(Stream.concat(ClusterAlert.of(now).stream(), ofHostsFile.stream())
-            .toList()));
+        json.set("alerts", JSON.valueToTree(Stream.concat(ClusterAlert.of(now).stream(),
+            isInServer ? Stream.empty() : ReportedAlerts.ofAdmin(own).stream()).toList()));
+        json.put("isServer", isInServer && !hasHostAgents).set("facts", ReportedAlerts.factsOf(now));
         state.set(json);
     }
 

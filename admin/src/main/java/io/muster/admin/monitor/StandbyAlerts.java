@@ -2,6 +2,7 @@ package io.muster.admin.monitor;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
+import io.muster.node.alert.AlertKind;
 import io.muster.operations.local.ProcessKind;
 
 import java.util.ArrayList;
@@ -28,19 +29,22 @@ final class StandbyAlerts
             final String name = node.name();
             if (games.size() == 1 && node.number("instances_alone") > 0 && !isOnlyServer(cluster, node))
             {
-                alerts.add(new ClusterAlert(name, false, "The instances of " + name + " have no standbys",
+                alerts.add(new ClusterAlert(AlertKind.STANDBYS_MISSING, name, false,
+                    "The instances of " + name + " have no standbys",
                     "They would end with their node. Start another game node, or cancel its drain."));
             }
             if (node.number("standbys_diverged_total") > 0)
             {
-                alerts.add(new ClusterAlert(name, false, "A standby on " + name + " has differed from its primary",
+                alerts.add(new ClusterAlert(AlertKind.STANDBY_DIVERGED, name, false,
+                    "A standby on " + name + " has differed from its primary",
                     "A game is not deterministic. The node's log names the tick and the field, with M1100."));
             }
         }
         if (games.size() > 1)
         {
             cluster.lone().forEach((code, ids) -> alerts.add(new ClusterAlert(
-                "", false, "Instances stay without their standbys: " + code, "They would end with their node: " +
+                AlertKind.STANDBYS_MISSING, "", false,
+                "Instances stay without their standbys: " + code, "They would end with their node: " +
                 ids.stream().limit(NAMED_MAX).map(String::valueOf).collect(Collectors.joining(", ")) +
                 (ids.size() > NAMED_MAX ? " and more" : "") + ". The cause: " +
                 RefusalSentences.of(RefusalCode.valueOf(code)) + ". ./muster find standbys lists them.")));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.alert.AlertKind;
 import io.muster.node.metrics.MetricsText;
 import io.muster.operations.local.NodeStatus;
 import org.junit.jupiter.api.Test;
@@ -141,6 +142,47 @@ class MonitorTest
         assertEquals(List.of("The table areas is full", "The table guilds is filling up"), alerts(reading));
         assertEquals("It has 800 of 1,000 records. Raise the limit: ./muster settings set master.guildsMax NUMBER",
             ClusterAlert.of(reading).get(1).advice());
+    }
+
+    @Test
+    void shouldRaiseTheAlertsThatNodesReportOnceForEachProcess()
+    {
+        final ClusterReading server = atLevel(5);
+        server.processes().forEach((process) -> ((ObjectNode)process.status()).put("process_start_ms", 7)
+            .put("alert_MusterDiskLow", "It has 90 MiB free."));
+        ((ObjectNode)server.newest().status()).put("alert_MusterLater", "Unknown.").put("alert_MusterHostsFile", "x");
+
+        assertEquals(List.of(new ClusterAlert("MusterDiskLow", "master-0", true, "The disk is almost full",
+            "It has 90 MiB free. " + AlertKind.DISK_LOW.advice),
+            new ClusterAlert("MusterLater", "master-0", false, "MusterLater", "Unknown."),
+            new ClusterAlert("MusterHostsFile", "master-0", false, "admin.hostsFile cannot be read", "x")),
+            ClusterAlert.of(server));
+    }
+
+    @Test
+    void shouldNameTheNodeOfAnAlertOrAFactIfThereAreSeveral()
+    {
+        final ClusterReading cluster = atLevel(5, node("session-2", true, Map.of()));
+        ((ObjectNode)cluster.newest().status()).put("fact_disk", "1 GiB");
+        ((ObjectNode)cluster.processes().get(1).status()).put("fact_certificate", "a");
+        ((ObjectNode)cluster.processes().get(3).status()).put("fact_certificate", "b")
+            .put("alert_MusterCertificate", "c");
+
+        assertEquals(List.of(AlertKind.CERTIFICATE.summary + " on session-2"), alerts(cluster));
+        assertEquals("{\"certificate\":\"session-1: a; session-2: b\",\"disk\":\"1 GiB\"}",
+            ReportedAlerts.factsOf(cluster).toString());
+    }
+
+    @Test
+    void shouldWarnOfANodeWhoseUsersOrTicketsAreNearTheLimit()
+    {
+        final ProcessReading[] nodes = { node("session-2", true, Map.of()),
+            node("session-3", true, Map.of("connections", 99)), node("match-1", true, Map.of("tickets", 100)) };
+        Stream.of(nodes).forEach((node) -> ((ObjectNode)node.row()).put("capacity", 100));
+        ((ObjectNode)nodes[0].row()).put("load", 86);
+
+        assertEquals(List.of("session-2 is more than 85 % full", "match-1 is more than 85 % full"),
+            alerts(atLevel(5, nodes)));
     }
 
     @Test

@@ -2,8 +2,10 @@ package io.muster.console.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.admin.monitor.ClusterHealth;
 import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.ClusterCall;
+import io.muster.operations.cluster.DirectCluster;
 import io.muster.operations.find.TextTable;
 import io.muster.operations.report.FillingTable;
 import io.muster.operations.report.StrictNotice;
@@ -13,7 +15,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Locale;
 
-/** The leader, the masters and the latest operations of a cluster here or elsewhere. Each call reads them again. */
+/** The leader, masters, alerts and latest operations of a cluster here or elsewhere. Each call reads them again. */
 public final class ClusterOverview
 {
     private static final int OPERATIONS = 5;
@@ -31,7 +33,13 @@ public final class ClusterOverview
         final ObjectNode root = (ObjectNode)cluster.call(ClusterCall.SUMMARY, Cluster.arguments());
         root.putArray("masterStates").addAll(cluster.items(ClusterCall.MASTERS));
         root.putArray("operations").addAll(cluster.rows("operations", "", "newest", OPERATIONS));
-        return root.toPrettyString() + System.lineSeparator();
+        return root.setAll(health(cluster)).toPrettyString() + System.lineSeparator();
+    }
+
+    private ObjectNode health(final Cluster cluster)
+    {
+        return cluster instanceof DirectCluster direct ? ClusterHealth.read(direct.processes()) :
+            ((ObjectNode)options.api().get("/v1/monitor")).retain("alerts", "facts");
     }
 
     /** A master that does not reply has only a name and a role. */
@@ -58,6 +66,12 @@ public final class ClusterOverview
         if (summary.has(StrictNotice.FIELD))
         {
             page.printf(Locale.ROOT, "%s%n%n", summary.get(StrictNotice.FIELD).asText());
+        }
+        final List<String> health = HealthLines.of(health(cluster));
+        if (!health.isEmpty())
+        {
+            health.forEach(page::println);
+            page.println();
         }
         new TextTable(cluster.items(ClusterCall.MASTERS).stream().map(ClusterOverview::complete).toList()).print(page);
         final List<ObjectNode> operations = cluster.rows("operations", "", "newest", OPERATIONS);

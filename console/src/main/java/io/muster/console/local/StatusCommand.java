@@ -2,8 +2,10 @@ package io.muster.console.local;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.admin.monitor.ClusterHealth;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.cluster.ClusterOverview;
+import io.muster.console.cluster.HealthLines;
 import io.muster.console.command.MusterCommand;
 import io.muster.node.machine.Endpoint;
 import io.muster.operations.host.ClusterFile;
@@ -37,8 +39,8 @@ import static io.muster.node.text.PlainJson.JSON;
     header = "Show the leader and the state of all nodes.",
     description = {
         "One line per node: its role, its term and position in the log, and its numbers of nodes, users and" +
-            " instances. The lines below show the addresses for players, and restarts. With --server it shows the" +
-            " same as `top --once`."
+            " instances. The lines below show the addresses for players, the disk, backups, the certificate, alerts" +
+            " and restarts. With --server it shows the same as `top --once`."
     },
     footer = {
         "  ./muster status",
@@ -116,6 +118,7 @@ public final class StatusCommand implements MusterCommand
             FillingTable.ofStatus(leader.values()).forEach((table) -> out.println(table.warning()));
             StrictNotice.of(leader).ifPresent(out::println);
         });
+        HealthLines.of(ClusterHealth.read(cluster)).forEach(out::println);
         printWaiting(out, cluster);
         ofUp.ifPresent((known) -> printRestarts(out, known));
         out.println(cluster.leader().map((leader) -> leader + " leads.").orElse("No master leads."));
@@ -167,6 +170,7 @@ public final class StatusCommand implements MusterCommand
             node.process().ifPresent((process) -> entry.put("pid", process.pid()));
             status.ifPresent((reported) -> entry.set("status", reported.values()));
         }
+        root.setAll(ClusterHealth.read(cluster));
         spec.commandLine().getOut().println(root.toPrettyString());
     }
 }

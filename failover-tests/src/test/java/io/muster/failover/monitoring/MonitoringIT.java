@@ -94,6 +94,11 @@ class MonitoringIT
     {
         for (final String selector : MonitoringFiles.selectors(false))
         {
+            if (selector.matches("muster_alert\\{.*") && !selector.matches(".*MusterDiskLow.*"))
+            {
+                // Only a server or a process with a certificate has these series.
+                continue;
+            }
             // The page names histograms without the suffixes of their samples.
             prometheus.await(selector.endsWith("_seconds") ? selector + " or " + selector + "_count" :
                 withoutRareCodes(selector));
