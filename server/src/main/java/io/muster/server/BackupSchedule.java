@@ -5,6 +5,7 @@ import io.muster.node.alert.AlertKind;
 import io.muster.node.alert.NodeAlerts;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.MemoryLimit;
 import io.muster.node.settings.Settings;
 import io.muster.operations.local.JvmCommandLine;
 import io.muster.operations.local.ServerPlan;
@@ -175,6 +176,7 @@ final class BackupSchedule implements AutoCloseable
         try
         {
             final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            MemoryLimit.endFirst(process);
             final AtomicReference<String> error = new AtomicReference<>();
             final Thread logger = new Thread(() -> log(process, error), "backup-log");
             logger.start();

@@ -35,6 +35,7 @@ import io.muster.node.capture.Capture;
 import io.muster.node.capture.CaptureSettings;
 import io.muster.node.capture.CaptureThread;
 import io.muster.node.disk.OpenFileWatch;
+import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.link.LinkSettings;
 import io.muster.node.link.MasterLink;
 import io.muster.node.link.NodeRegistration;
@@ -100,6 +101,7 @@ public final class GameNode implements Node
         link = new LinkSettings(settings, node);
         captureSettings = new CaptureSettings(settings);
         game = new GameSettings(settings);
+        ScratchDirectory.keepIn(game.spoolDir(node.nodeId).resolve("tmp"));
         gameTypes = GameTypeRegistry.withJars(game.types, game.jars);
         settings.require(game.savesGames || game.durableTypes.equals(Set.of("")), "game.durable needs game.savedGames");
     }
@@ -129,6 +131,7 @@ public final class GameNode implements Node
             game.instancesMax, eventEndpoint, playEndpoint, new GamePart(gameTypes.offers()));
 
         gameLog.start();
+        ScratchDirectory.deleteLeftovers();
         if (threadSource == ThreadSource.OWN)
         {
             // A server has printed these warnings with its build.

@@ -2,12 +2,16 @@ package io.muster.node.machine;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
  * The memory limit of this process's control group, which a container has. Beyond it the kernel kills a process. Reads
@@ -89,6 +93,19 @@ public final class MemoryLimit
             }
         }
         return limit;
+    }
+
+    /** Asks the kernel to end a child before any other process if the memory runs out. Only Linux has that choice. */
+    public static void endFirst(final Process child)
+    {
+        try (FileChannel score = FileChannel.open(Path.of("/proc/" + child.pid() + "/oom_score_adj"), WRITE))
+        {
+            score.write(US_ASCII.encode("1000"));
+        }
+        catch (final IOException ignored)
+        {
+            // The kernel then ends the largest process.
+        }
     }
 
     /** Returns the lowest limit of the group and those around it, or {@link #NONE}. */

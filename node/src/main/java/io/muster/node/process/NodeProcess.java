@@ -1,6 +1,7 @@
 package io.muster.node.process;
 
 import io.muster.node.ExitCall;
+import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.LogFormat;
@@ -67,6 +68,10 @@ public final class NodeProcess
         try
         {
             final NodeArguments arguments = NodeArguments.parse(args);
+            if (!arguments.printsSettings())
+            {
+                ScratchDirectory.allowData();
+            }
             final List<String> warnings = new ArrayList<>();
             final Settings settings;
             final Node node;

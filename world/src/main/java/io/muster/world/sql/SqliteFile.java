@@ -31,8 +31,11 @@ final class SqliteFile
     private static final int BUSY_PAUSE_MS = 10;
     private static final long POLL_NS = 250_000;
     private static final int LOG_BYTES_KEPT = 64 << 20;
-    /** Holds the pages of the largest group of writes. With the default of 2 MiB, a group writes some pages twice. */
-    private static final int CACHE_KIB = 16 << 10;
+    /**
+     * Holds the pages of the largest group of writes. With the default of 2 MiB, a group writes some pages twice. Each
+     * connection has such a cache, so the launch script lowers it on a small machine.
+     */
+    private static final int CACHE_KIB = Integer.getInteger("muster.sqliteCacheKib", 16 << 10);
     /** A checkpoint copies each page once, however often it has changed. One large group reaches the default. */
     private static final int CHECKPOINT_PAGES = 8_192;
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
@@ -81,7 +84,7 @@ final class SqliteFile
     static DataSource dataSource(final Path file)
     {
         // The driver unpacks its native library there.
-        System.getProperties().putIfAbsent("org.sqlite.tmpdir", ScratchDirectory.ofThisProcess().toString());
+        System.getProperties().putIfAbsent("org.sqlite.tmpdir", ScratchDirectory.ofSystem().toString());
         final SQLiteConfig config = new SQLiteConfig();
         config.resetOpenMode(SQLiteOpenMode.CREATE);
         config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
