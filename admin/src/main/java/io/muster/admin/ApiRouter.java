@@ -4,6 +4,7 @@ import io.muster.admin.access.Caller;
 import io.muster.admin.access.RequestCredentials;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -19,6 +20,7 @@ import io.vertx.openapi.contract.OpenAPIContract;
 
 import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -66,7 +68,10 @@ final class ApiRouter
         FAILURES.forEach((status) -> router.errorHandler(status, this::fail));
         router.route().order(-1).handler(ApiRouter::routeHeadAsGet);
         router.post("/v1/versions").order(-1).handler((context) -> upload(context,
-            contract.operation("uploadVersion").getOpenAPIModel().getString("x-role")));
+            contract.operation("uploadVersion").getOpenAPIModel().getString("x-role"), handlers.versions()::upload));
+        router.post("/v1/versions/page").order(-1).handler((context) -> upload(context,
+            contract.operation("uploadPageParts").getOpenAPIModel().getString("x-role"),
+            handlers.versions()::uploadParts));
         return router;
     }
 
@@ -97,7 +102,8 @@ final class ApiRouter
         switch (model.getString("operationId"))
         {
             case "streamEvents" -> route.addHandler(this::stream);
-            case "uploadVersion" -> route.addHandler((context) -> context.fail(HttpURLConnection.HTTP_NOT_FOUND));
+            case "uploadVersion", "uploadPageParts" ->
+                route.addHandler((context) -> context.fail(HttpURLConnection.HTTP_NOT_FOUND));
             case "getVersionFile" -> route.addHandler((context) -> handlers.versions()
                 .download(vertx, context.pathParam("file"), secured(context)).onFailure(context::fail));
             case "beginSession" -> route.addHandler((context) -> changeSession(context, credentials::beginSession));
@@ -114,7 +120,8 @@ final class ApiRouter
     }
 
     /** Comes before the routes of the contract, which would read the whole body before they know the caller. */
-    private void upload(final RoutingContext context, final String role)
+    private void upload(final RoutingContext context, final String role,
+        final BiFunction<Vertx, HttpServerRequest, Future<ApiReply>> handler)
     {
         final HttpServerRequest request = context.request().pause();
         vertx.executeBlocking(credentials.of(request)::get, false)
@@ -122,7 +129,7 @@ final class ApiRouter
             {
                 context.put(CALLER, caller);
                 caller.require(role);
-                return handlers.versions().upload(vertx, request);
+                return handler.apply(vertx, request);
             })
             .onSuccess((reply) -> accept(context, reply))
             .onFailure((refusal) ->

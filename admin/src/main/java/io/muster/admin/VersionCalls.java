@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.recorded.Recordings;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.version.PagePart;
 import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.Bundle;
 import io.muster.operations.cluster.Cluster;
@@ -12,6 +13,7 @@ import io.muster.operations.cluster.DirectCluster;
 import io.muster.replay.instance.VersionCheck;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.file.OpenOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -19,6 +21,9 @@ import io.vertx.core.http.HttpServerResponse;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** Copies the files of versions between HTTP and the masters, and checks a version against the recorded games. */
 final class VersionCalls
@@ -37,23 +42,43 @@ final class VersionCalls
     /** Stores the body of a request. The body goes to a file as it arrives, since it may be larger than the heap. */
     Future<ApiReply> upload(final Vertx vertx, final HttpServerRequest request)
     {
+        admit(request, VersionFile.BYTES_MAX, (length) -> Bundle.tooLarge("", length));
+        return withScratch(vertx, (file) -> vertx.fileSystem().open(file, new OpenOptions()).compose(request::pipeTo)
+            .recover((cut) -> Future.failedFuture(ErrorCode.VERSION_INCOMPLETE.exception("the upload was cut off")))
+            .compose((whole) -> vertx.executeBlocking(() -> cluster.upload(Path.of(file)), false))
+            .map((version) -> ApiReply.of(Cluster.arguments().put("version", version))));
+    }
+
+    /** Stores the parts of a large page that are the body of a request. */
+    Future<ApiReply> uploadParts(final Vertx vertx, final HttpServerRequest request)
+    {
+        admit(request, PagePart.REQUEST_BYTES_MAX, (length) -> ErrorCode.VERSION_TOO_LARGE.exception(
+            "a request has at most " + (PagePart.REQUEST_BYTES_MAX >> 20) + " MiB of parts"));
+        final Future<Buffer> whole = request.body();
+        request.resume();
+        return whole
+            .recover((cut) -> Future.failedFuture(ErrorCode.VERSION_INCOMPLETE.exception("the upload was cut off")))
+            .compose((body) -> vertx.executeBlocking(() -> cluster.store(PagePart.decode(body.getBytes())), false))
+            .map((offsets) -> ApiReply.of(Cluster.arguments().set("offsets", JSON.valueToTree(offsets))));
+    }
+
+    /** Refuses a body that is too long before it is sent. */
+    private static void admit(
+        final HttpServerRequest request, final int bytesMax, final LongFunction<CodedException> tooLarge)
+    {
         final String length = Objects.requireNonNullElse(request.getHeader("Content-Length"), "");
         if (!length.matches("\\d{1,18}"))
         {
             throw ErrorCode.API_REQUEST_INVALID.exception("an upload needs the header Content-Length");
         }
-        if (Long.parseLong(length) > VersionFile.BYTES_MAX)
+        if (Long.parseLong(length) > bytesMax)
         {
-            throw Bundle.tooLarge("", Long.parseLong(length));
+            throw tooLarge.apply(Long.parseLong(length));
         }
         if (request.headers().contains("Expect", "100-continue", true))
         {
             request.response().writeContinue();
         }
-        return withScratch(vertx, (file) -> vertx.fileSystem().open(file, new OpenOptions()).compose(request::pipeTo)
-            .recover((cut) -> Future.failedFuture(ErrorCode.VERSION_INCOMPLETE.exception("the upload was cut off")))
-            .compose((whole) -> vertx.executeBlocking(() -> cluster.upload(Path.of(file)), false))
-            .map((version) -> ApiReply.of(Cluster.arguments().put("version", version))));
     }
 
     Future<Void> download(final Vertx vertx, final String name, final HttpServerResponse response)

@@ -769,6 +769,23 @@ paths:
           description: The result.
           content: {application/json: {schema: {$ref: "#/components/schemas/Upload"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/versions/page:
+    post:
+      operationId: uploadPageParts
+      summary: Stores parts of the files of a large page, and returns how far each file has come.
+      description: >-
+        The body has up to 3 MiB of parts. A part has the 32 bytes of the file's SHA-256, three big-endian integers of
+        32 bits, and then its bytes. The integers are the length of the file, the offset of the part, and the number of
+        its bytes. A part without bytes only asks. Files that no version names within an hour are deleted.
+      x-role: deployer
+      requestBody:
+        required: true
+        content: {application/octet-stream: {schema: {type: string, format: binary}}}
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/StoredParts"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/versions/changes:
     get:
       operationId: listVersionChanges
@@ -2852,6 +2869,15 @@ components:
       required: [version]
       properties:
         version: {type: string}
+    StoredParts:
+      type: object
+      description: The state of the files of an upload.
+      required: [offsets]
+      properties:
+        offsets:
+          type: array
+          description: For each part, the offset at which its file continues; -1 if the file is stored.
+          items: {type: integer}
     VersionCheck:
       type: object
       description: The replay of recorded games with a new version.

@@ -21,6 +21,7 @@ record ContractCall(String method, String path, String body, String roles)
     private static final String EMPTY_JAR = "PK\5\6" + "\0".repeat(18);
     private static final Map<String, String> BODIES = Map.of(
         "createToken", "{\"name\": \"new\", \"role\": \"viewer\"}",
+        "uploadPageParts", "\0".repeat(44),
         "uploadVersion", EMPTY_JAR);
 
     /** Returns a request for each endpoint, and for each kind of operation. */

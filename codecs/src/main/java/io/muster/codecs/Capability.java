@@ -62,6 +62,8 @@ public enum Capability
     GAME_GRACE_TIMES(7),
     /** A deployed game with the name of a sample stays an own game when a node declares its samples. */
     NAMES_OF_SAMPLES(7),
+    /** Pages whose files lie outside the bundle of their version, once for each content. */
+    LARGE_PAGES(7),
 
     /** Checks that keep deleted and invented accounts out of guilds and leaderboards. */
     CHECKED_ACCOUNTS(7);

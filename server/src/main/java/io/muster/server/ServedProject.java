@@ -6,12 +6,15 @@ import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.thread.DaemonThreads;
+import io.muster.node.version.PageIndex;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
 import io.muster.operations.cluster.Bundle;
 import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.VersionParts;
+import io.muster.operations.progress.ProgressLine;
 import io.muster.server.project.Project;
+import io.muster.server.release.PageUpload;
 import io.muster.server.release.Release;
 import io.muster.server.release.StartDeployment;
 
@@ -22,6 +25,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -38,6 +42,7 @@ import java.util.stream.Stream;
 final class ServedProject implements AutoCloseable
 {
     private static final long LOOK_MS = 500;
+    private static final String PAGE_IN_PLACE = "the page is served from its folder, and is no part of the version: ";
 
     private final ScheduledExecutorService watcher = DaemonThreads.scheduled("project");
     private final Consumer<String> warnings;
@@ -45,6 +50,8 @@ final class ServedProject implements AutoCloseable
     private Project project;
     /** The jar of the version; null for a project with sources. */
     private Path jar;
+    private String sessionUrl = "";
+    private CompletableFuture<Boolean> firstRelease;
     private String builtStamp;
     private String lastStamp;
     private long version = Keyword.NONE;
@@ -65,8 +72,9 @@ final class ServedProject implements AutoCloseable
      * @param furtherJars those of the setting {@code game.jars}.
      * @param isNew       true at the first start with a data directory.
      */
-    List<Path> build(final String sessionUrl, final List<Path> furtherJars, final boolean isNew)
+    List<Path> build(final String url, final List<Path> furtherJars, final boolean isNew)
     {
+        sessionUrl = url;
         final List<Path> jars = project.jars();
         if (jars.isEmpty() || !project.hasSources() && !chooseJar(jars, furtherJars))
         {
@@ -74,7 +82,7 @@ final class ServedProject implements AutoCloseable
         }
         try
         {
-            writeVersion(sessionUrl);
+            writeVersion(project);
         }
         catch (final CodedException ex)
         {
@@ -125,7 +133,7 @@ final class ServedProject implements AutoCloseable
     }
 
     /** The bundle of an earlier start stays until the new one has passed the checks. */
-    private void writeVersion(final String sessionUrl)
+    private void writeVersion(final Project form)
     {
         final Set<String> lines = new LinkedHashSet<>();
         final Path next = project.bundle().resolveSibling("next.jar");
@@ -133,7 +141,7 @@ final class ServedProject implements AutoCloseable
         try
         {
             changedMs = project.changedMs();
-            writeBundle(sessionUrl, next, lines::add);
+            writeBundle(form, next, lines::add);
             final Release release = new Release(next).warn(lines::add);
             DurableFiles.rename(next, project.bundle());
             version = Keyword.of(release.name());
@@ -150,11 +158,11 @@ final class ServedProject implements AutoCloseable
         }
     }
 
-    private void writeBundle(final String sessionUrl, final Path file, final Consumer<String> lines)
+    private void writeBundle(final Project form, final Path file, final Consumer<String> lines)
     {
         try
         {
-            project.build(sessionUrl, file, lines);
+            form.build(sessionUrl, file, lines);
         }
         catch (final CodedException ex)
         {
@@ -163,18 +171,33 @@ final class ServedProject implements AutoCloseable
                 throw ex;
             }
             project.withoutPage().build(sessionUrl, file, lines);
-            lines.accept("the page is served from its folder, and is no part of the version: " + ex.getMessage());
+            lines.accept(PAGE_IN_PLACE + ex.getMessage());
         }
     }
 
-    /** Deploys the version if that is due, and begins to watch its jar. @param current returns the current version. */
-    void deploy(final Cluster cluster, final Path history, final LongSupplier current)
+    /**
+     * Deploys the version if that is due, and begins to watch its jar. A large page takes long, and the main thread
+     * must notice a stop meanwhile, so that thread calls this until the result is true.
+     *
+     * @param current returns the current version.
+     */
+    boolean deploy(final Cluster cluster, final Path history, final LongSupplier current)
+    {
+        if (firstRelease == null)
+        {
+            firstRelease =
+                CompletableFuture.runAsync(() -> begin(cluster, history, current), watcher).thenApply((done) -> true);
+        }
+        return firstRelease.copy().completeOnTimeout(false, LOOK_MS, TimeUnit.MILLISECONDS).join();
+    }
+
+    private void begin(final Cluster cluster, final Path history, final LongSupplier current)
     {
         if (version != Keyword.NONE)
         {
             release(cluster, history);
         }
-        if (isWatched)
+        if (isWatched && !watcher.isShutdown())
         {
             watcher.scheduleWithFixedDelay(() ->
             {
@@ -192,6 +215,7 @@ final class ServedProject implements AutoCloseable
     {
         try
         {
+            sendPage(cluster);
             // A server of 0.4 has not deployed a built project, so its operator has changed such parts by commands.
             final List<String> own = jar == null ? List.of() : VersionParts.overriddenBy(project.bundle(), cluster);
             if (!own.isEmpty())
@@ -205,6 +229,37 @@ final class ServedProject implements AutoCloseable
         catch (final IOException | CodedException ex)
         {
             warnOfRefusal(ex.getMessage());
+        }
+    }
+
+    /**
+     * The build precedes the start of the master, so the feature level is only known here. The files are also sent if
+     * the version does not become current, since the master lists it as the jar of the game node.
+     */
+    private void sendPage(final Cluster cluster)
+    {
+        if (project.page().isEmpty() || PageIndex.of(project.bundle()).isEmpty())
+        {
+            return;
+        }
+        if (!PageUpload.isPossible(cluster))
+        {
+            writeVersion(project.withPageOutside(() -> false));
+            return;
+        }
+        try
+        {
+            PageUpload.send(cluster, project.bundle(), project.page().get(), new ProgressLine())
+                .ifPresent(System.out::println);
+        }
+        catch (final CodedException ex)
+        {
+            if (jar == null || watcher.isShutdown())
+            {
+                throw ex;
+            }
+            writeVersion(project.withoutPage());
+            warnings.accept(PAGE_IN_PLACE + ex.getMessage());
         }
     }
 
@@ -226,7 +281,7 @@ final class ServedProject implements AutoCloseable
         }
         try
         {
-            writeVersion("");
+            writeVersion(project);
             return true;
         }
         catch (final CodedException ex)

@@ -238,9 +238,8 @@ public final class Server implements Node
     @Override
     public boolean hasStarted()
     {
-        if (!hasStarted && isReady())
+        if (!hasStarted && isReady() && served.deploy(direct(), settings.deployments(), () -> versions().current()))
         {
-            served.deploy(direct(), settings.deployments(), () -> versions().current());
             // The start leaves more garbage than hours of play, and the heap would keep that size.
             System.gc();
             stamp();

@@ -2,6 +2,7 @@ package io.muster.server;
 
 import io.muster.game.runner.ServiceSet;
 import io.muster.node.error.CodedException;
+import io.muster.node.version.PageIndex;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
 import io.muster.server.project.Project;
@@ -154,7 +155,7 @@ class ServedProjectTest
         write(root.resolve("web/public/film.mp4"), "");
         try (RandomAccessFile film = new RandomAccessFile(root.resolve("web/public/film.mp4").toFile(), "rw"))
         {
-            film.setLength(200 << 20);
+            film.setLength(PageIndex.BYTES_MAX + 1L);
         }
 
         assertEquals(List.of(bundle), start(true));

@@ -13,6 +13,7 @@ import io.muster.operations.cluster.VersionParts;
 import io.muster.operations.progress.ProgressLine;
 import io.muster.server.project.BundleWriter;
 import io.muster.server.project.Project;
+import io.muster.server.release.PageUpload;
 import io.muster.server.release.Release;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
@@ -110,6 +111,10 @@ public final class DeployCommand implements MusterCommand
             else if (!isCheck)
             {
                 final PrintWriter out = options.isJson ? spec.commandLine().getErr() : spec.commandLine().getOut();
+                if (stored.isEmpty())
+                {
+                    sendPage(cluster, release);
+                }
                 VersionParts.reportDeletions(
                     cluster, out::println, () -> options.finish(release.begin(cluster, options.reason, trial), spec));
             }
@@ -117,10 +122,22 @@ public final class DeployCommand implements MusterCommand
         });
     }
 
+    private Project project()
+    {
+        return Project.of(root, root.resolve("target/deploy"), !isPageOff);
+    }
+
+    private void sendPage(final Cluster cluster, final Release release)
+    {
+        final PrintWriter err = spec.commandLine().getErr();
+        project().page().flatMap((folder) -> PageUpload.send(cluster, release.bundle, folder, new ProgressLine(err)))
+            .ifPresent(err::println);
+    }
+
     /** A version without a page would take the game from the players, so it gets the page of the current one. */
     private Path build(final Cluster cluster, final Path bundle) throws IOException
     {
-        Project.of(root, root.resolve("target/deploy"), !isPageOff).build("", bundle, this::warn);
+        project().withPageOutside(() -> PageUpload.isPossible(cluster)).build("", bundle, this::warn);
         try (BundleWriter writer = new BundleWriter(bundle))
         {
             final Optional<String> current = writer.has(Bundle.PAGE) ? Optional.empty() : Release.currentOf(cluster);

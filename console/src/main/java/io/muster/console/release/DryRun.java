@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.node.version.ZipFiles;
 import io.muster.operations.cluster.Bundle;
 import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.ClusterCall;
@@ -38,7 +37,7 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
         out.println(release.name() + (current.equals(Optional.of(release.name())) ? " is current already." :
             current.map((it) -> " would replace " + it + ".").orElse(" would be the first deployed version.")));
         final VersionParts before = VersionParts.current(cluster);
-        final VersionParts after = new VersionParts(release.gameNames(), ZipFiles.checksums(release.bundle));
+        final VersionParts after = new VersionParts(release.gameNames(), VersionParts.filesOf(release.bundle));
         printFiles(before.files(), after.files());
         before.lackingIn(after).forEach((part) -> out.println("It would delete " + part + "."));
         final List<String> lockedOut = cluster.items(ClusterCall.VERSIONS).stream()

@@ -4,8 +4,13 @@ import io.muster.node.disk.DurableFiles;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer.PageRequest;
 import io.muster.node.status.StatusPage;
+import io.muster.node.version.PageContent;
+import io.muster.node.version.PagePart;
+import io.muster.node.version.PageTransfer;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.VersionTransfer;
+import org.agrona.concurrent.EpochClock;
+import org.agrona.concurrent.SystemEpochClock;
 
 import java.io.File;
 import java.io.IOException;
@@ -24,18 +29,30 @@ public final class VersionFolder
 
     private final Path folder;
     private final long freeBytesMin;
+    private final ContentFolder contents;
 
     /** @param freeBytesMin the space that a file must leave to the log. */
     public VersionFolder(final Path masterDir, final long freeBytesMin)
     {
+        this(masterDir, freeBytesMin, SystemEpochClock.INSTANCE);
+    }
+
+    VersionFolder(final Path masterDir, final long freeBytesMin, final EpochClock clock)
+    {
         folder = masterDir.resolve(VersionFile.FOLDER);
         this.freeBytesMin = freeBytesMin;
+        contents = new ContentFolder(folder.resolve(PageContent.FOLDER), freeBytesMin, clock);
     }
 
     public StatusPage addTo(final StatusPage page)
     {
         return page.command(VersionTransfer.PUT, VersionTransfer.PART_BYTES, this::put)
-            .page(VersionTransfer.GET, this::get);
+            .command(PageTransfer.PUT, PagePart.REQUEST_BYTES_MAX, contents::put).page(VersionTransfer.GET, this::get);
+    }
+
+    ContentFolder contents()
+    {
+        return contents;
     }
 
     Path pathOf(final VersionFile file)
@@ -96,8 +113,9 @@ public final class VersionFolder
 
     PageReply get(final PageRequest request)
     {
-        final Path file =
-            VersionFile.named(request.parameters().getOrDefault("file", "")).map(this::pathOf).orElse(folder);
+        final String name = request.parameters().getOrDefault("file", "");
+        final Path file = name.matches(PageContent.HASH) ? contents.pathOf(name) :
+            VersionFile.named(name).map(this::pathOf).orElse(folder);
         try (InputStream in = Files.newInputStream(file))
         {
             in.skipNBytes(numberOf(request, "offset"));
@@ -114,7 +132,7 @@ public final class VersionFolder
     private static int numberOf(final PageRequest request, final String name)
     {
         final String text = request.parameters().getOrDefault(name, "");
-        return text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : -1;
+        return text.matches("1?[0-9]{1,9}") ? Integer.parseInt(text) : -1;
     }
 
     /** Marks a file as used now. Returns false if it does not exist. */
@@ -127,6 +145,6 @@ public final class VersionFolder
     synchronized void deleteUnusedSince(final long epochMs)
     {
         Stream.of(Objects.requireNonNullElse(folder.toFile().listFiles(), new File[0]))
-            .filter((file) -> file.lastModified() < epochMs).forEach(File::delete);
+            .filter((file) -> file.isFile() && file.lastModified() < epochMs).forEach(File::delete);
     }
 }

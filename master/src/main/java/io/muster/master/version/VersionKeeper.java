@@ -30,6 +30,7 @@ public final class VersionKeeper implements AutoCloseable
     private final ScheduledExecutorService thread = DaemonThreads.scheduled("versions");
     private final VersionFolder folder;
     private final VersionTransfer peers;
+    private final ContentKeeper contents;
     private final Supplier<long[]> listed;
     private final EpochClock clock;
     private final long startedMs;
@@ -42,6 +43,7 @@ public final class VersionKeeper implements AutoCloseable
         this.peers = peers;
         this.listed = listed;
         this.clock = clock;
+        contents = new ContentKeeper(folder, peers);
         startedMs = clock.time();
     }
 
@@ -64,6 +66,7 @@ public final class VersionKeeper implements AutoCloseable
             {
                 folder.deleteUnusedSince(nowMs - UNUSED_MS_MAX);
             }
+            contents.poll(checked, nowMs);
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** Copies the files of versions to and from the masters, in parts, through their status pages. */
 public final class VersionTransfer
@@ -35,12 +36,19 @@ public final class VersionTransfer
 
     private final List<Member> masters;
     private final String tokenFile;
+    /** The master that a fetch tries first. A master that hangs must not delay each file of a page. */
+    private volatile int lastSource;
 
     /** @param tokenFile contains the token of the status pages; empty if there is none. */
     public VersionTransfer(final List<Member> masters, final String tokenFile)
     {
         this.masters = masters;
         this.tokenFile = tokenFile;
+    }
+
+    List<Member> masters()
+    {
+        return masters;
     }
 
     /** Stores a bundle as {@link #store} does, and returns the name of its version. */
@@ -105,12 +113,25 @@ public final class VersionTransfer
      */
     public void fetch(final VersionFile file, final Path target)
     {
+        fetch(file.name(), file::isIn, target);
+    }
+
+    /** Does the same for a content of a page. */
+    public void fetch(final PageContent content, final Path target)
+    {
+        fetch(content.hash(), content::isIn, target);
+    }
+
+    private void fetch(final String name, final Predicate<Path> isWhole, final Path target)
+    {
         final List<String> problems = new ArrayList<>();
-        for (final Member master : masters)
+        for (int first = lastSource, i = 0; i < masters.size(); i++)
         {
+            final Member master = masters.get((first + i) % masters.size());
             try
             {
-                get(master, file, target);
+                get(master, name, isWhole, target);
+                lastSource = masters.indexOf(master);
                 return;
             }
             catch (final IOException ex)
@@ -118,11 +139,11 @@ public final class VersionTransfer
                 problems.add(problemOf(master, ex));
             }
         }
-        throw ErrorCode.VERSION_NOT_STORED.exception(
-            "cannot fetch " + file.name() + ": " + String.join("; ", problems));
+        throw ErrorCode.VERSION_NOT_STORED.exception("cannot fetch " + name + ": " + String.join("; ", problems));
     }
 
-    private void get(final Member master, final VersionFile file, final Path target) throws IOException
+    private void get(final Member master, final String name, final Predicate<Path> isWhole, final Path target)
+        throws IOException
     {
         final Path fetched = DurableFiles.createDirectories(target.toAbsolutePath().getParent())
             .resolve(target.getFileName() + ".fetched");
@@ -132,12 +153,12 @@ public final class VersionTransfer
             {
                 for (int offset = 0, length = PART_BYTES; length == PART_BYTES; offset += length)
                 {
-                    final byte[] part = send(master, GET + "?file=" + file.name() + "&offset=" + offset, null).body();
+                    final byte[] part = send(master, GET + "?file=" + name + "&offset=" + offset, null).body();
                     out.write(part);
                     length = part.length;
                 }
             });
-            if (!file.isIn(fetched))
+            if (!isWhole.test(fetched))
             {
                 throw new IOException("its copy is damaged");
             }
@@ -149,7 +170,7 @@ public final class VersionTransfer
         }
     }
 
-    private HttpReply send(final Member master, final String page, final byte[] bodyOrNull) throws IOException
+    HttpReply send(final Member master, final String page, final byte[] bodyOrNull) throws IOException
     {
         final Map<String, String> headers = tokenFile.isEmpty() ? Map.of() :
             Map.of("Authorization", AccessToken.read("node.statusTokenFile", Path.of(tokenFile)).header());
@@ -162,7 +183,7 @@ public final class VersionTransfer
         return reply;
     }
 
-    private static String problemOf(final Member master, final IOException ex)
+    static String problemOf(final Member master, final IOException ex)
     {
         return "master-" + master.memberId() + ": " + ex.getMessage();
     }

@@ -98,8 +98,12 @@ public final class AdminClient
     /** Returns the reply to a POST of a file, which can be repeated. */
     JsonNode upload(final String path, final Path file)
     {
-        return send(path, Map.of("Authorization", token.header(), "Content-Type", "application/octet-stream"),
-            TextFile.bytes(file, VersionFile.BYTES_MAX, ErrorCode.VERSION_TOO_LARGE));
+        return upload(path, TextFile.bytes(file, VersionFile.BYTES_MAX, ErrorCode.VERSION_TOO_LARGE));
+    }
+
+    JsonNode upload(final String path, final byte[] body)
+    {
+        return send(path, Map.of("Authorization", token.header(), "Content-Type", "application/octet-stream"), body);
     }
 
     /** Writes the reply to a GET into a file. */

@@ -15,6 +15,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.text.JsonFile;
 import io.muster.node.text.StrayFiles;
 import io.muster.node.text.TextFile;
+import io.muster.node.version.PageIndex;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
 
@@ -51,6 +52,7 @@ public final class Bundle
     private final Map<String, AreaFile> areas = new TreeMap<>();
     private final List<byte[]> definitions = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final PageIndex page;
 
     /** The fields of an area, as the admin API has them. */
     record AreaFile(
@@ -71,6 +73,8 @@ public final class Bundle
         {
             zip.stream().map(ZipEntry::getName).forEach(Bundle::requireInside);
             requireSize(zip.size(), Math.max(Files.size(file), zip.stream().mapToLong(ZipEntry::getSize).sum()));
+            page = PageIndex.of(file);
+            page.files().keySet().forEach(Bundle::requireInside);
             final boolean hasEdition = zip.getEntry(Editions.FILE) != null;
             final BiConsumer<String, byte[]> reader =
                 isStored ? this::defineStored : (path, bytes) -> define(path, bytes, hasEdition);
@@ -121,7 +125,8 @@ public final class Bundle
         return "the leaderboard " + board + " has another operator or order; rename it, or run leaderboard delete";
     }
 
-    private static void requireInside(final String path)
+    /** Throws VERSION_INVALID for a path that names no file inside a version on some system. */
+    public static void requireInside(final String path)
     {
         if (path.matches("(?s)/.*|[A-Za-z]:.*|.*[\\\\\\p{Cntrl}].*|(.*/)?\\.\\.(/.*)?"))
         {
@@ -184,6 +189,12 @@ public final class Bundle
     public List<String> warnings()
     {
         return warnings;
+    }
+
+    /** Returns the files of the page that lie outside the bundle. */
+    PageIndex page()
+    {
+        return page;
     }
 
     /** Returns the queues and the areas, as the masters store them. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.error.CodedException;
+import io.muster.node.version.PagePart;
 import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.world.WorldCall;
 import io.muster.operations.operate.Operation;
@@ -38,6 +39,9 @@ public interface Cluster extends Operations
 
     /** Stores a {@link Bundle} on the masters, and returns the name of its version. Nothing runs it yet. */
     String upload(Path bundle);
+
+    /** Stores parts of a large page on the masters. Returns the reply to each {@link PagePart}. */
+    int[] store(List<PagePart> parts);
 
     /** Writes a file of a version. */
     void download(VersionFile file, Path target);

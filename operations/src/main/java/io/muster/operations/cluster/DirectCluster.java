@@ -7,6 +7,8 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TargetKind;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.version.PagePart;
+import io.muster.node.version.PageTransfer;
 import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.world.AuditedChanges;
 import io.muster.operations.cluster.world.Requester;
@@ -62,6 +64,8 @@ public final class DirectCluster implements Cluster
     private final Supplier<LocalCluster> listed;
     private final OperationClient operations;
     private final WorldCalls world;
+    /** Created with the first upload. It remembers which masters reply. */
+    private volatile PageTransfer pages;
 
     /**
      * @param cluster has at least the masters.
@@ -185,6 +189,16 @@ public final class DirectCluster implements Cluster
         versions().requireLevel();
         versions().read(bundle);
         return cluster.versions().storeBundle(bundle);
+    }
+
+    @Override
+    public int[] store(final List<PagePart> parts)
+    {
+        if (pages == null)
+        {
+            pages = new PageTransfer(cluster.versions());
+        }
+        return pages.store(parts);
     }
 
     @Override

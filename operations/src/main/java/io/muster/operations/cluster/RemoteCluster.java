@@ -2,6 +2,7 @@ package io.muster.operations.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.version.PagePart;
 import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.world.WorldCall;
 import io.muster.operations.operate.Operation;
@@ -63,6 +64,13 @@ public record RemoteCluster(AdminClient api, WaitNotice notice) implements Clust
     public String upload(final Path bundle)
     {
         return api.upload("/v1/versions", bundle).path("version").asText();
+    }
+
+    @Override
+    public int[] store(final List<PagePart> parts)
+    {
+        return api.upload("/v1/versions/page", PagePart.encode(parts)).path("offsets").valueStream()
+            .mapToInt(JsonNode::asInt).toArray();
     }
 
     @Override

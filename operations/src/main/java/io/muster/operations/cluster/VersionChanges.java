@@ -12,6 +12,9 @@ import io.muster.codecs.VersionAction;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.version.PageContent;
+import io.muster.node.version.PageIndex;
+import io.muster.node.version.PageTransfer;
 import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.world.WorldCalls;
 import io.muster.operations.find.Records;
@@ -35,6 +38,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -171,6 +175,10 @@ final class VersionChanges
             cluster.versions().fetch(VersionFile.of(name + ".jar"), file);
             return read(file);
         });
+        if (!bundle.page().isEmpty())
+        {
+            requireStored(bundle.page());
+        }
         final int share = change.path("share").asInt(WHOLE_SHARE);
         final boolean isForced = change.path("force").asBoolean();
         final ReleaseReview planned = reviewOf(name, change);
@@ -195,6 +203,24 @@ final class VersionChanges
                 final boolean endsTrial = !trial.isEmpty() && !trial.equals(name) && !current.equals(name);
                 return result + (endsTrial ? " The trial of " + trial + " has ended." : "") + review.remember();
             }, true, planned.require(isForced));
+    }
+
+    private void requireStored(final PageIndex page)
+    {
+        if (level() < Capability.LARGE_PAGES.level())
+        {
+            throw ErrorCode.VERSION_REFUSED.exception("a page outside its jar needs feature level " +
+                Capability.LARGE_PAGES.level() + "; see ./muster upgrade finalize");
+        }
+        final Set<PageContent> lacking = Set.copyOf(new PageTransfer(cluster.versions()).lacking(page.contents()));
+        page.files().forEach((path, content) ->
+        {
+            if (lacking.contains(content))
+            {
+                throw ErrorCode.VERSION_INCOMPLETE.exception("the masters lack " + lacking.size() +
+                    " of the files of the page, such as " + path + "; deploy a directory that has web/public");
+            }
+        });
     }
 
     private String release(

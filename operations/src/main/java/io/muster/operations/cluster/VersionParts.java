@@ -3,12 +3,15 @@ package io.muster.operations.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.error.CodedException;
+import io.muster.node.version.PageIndex;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,8 +86,18 @@ public record VersionParts(List<String> games, Map<String, Long> files)
         {
             fetcher.accept(VersionFile.of(row.path("version").asText() + ".jar"), bundle);
             return new VersionParts(
-                row.path("games").valueStream().map(JsonNode::asText).toList(), ZipFiles.checksums(bundle));
+                row.path("games").valueStream().map(JsonNode::asText).toList(), filesOf(bundle));
         });
+    }
+
+    /** Returns the checksums of a bundle's files, with those of a page that lies outside the bundle. */
+    public static Map<String, Long> filesOf(final Path bundle)
+    {
+        final Map<String, Long> files = new HashMap<>(ZipFiles.checksums(bundle));
+        files.remove(PageIndex.ENTRY);
+        PageIndex.of(bundle).files().forEach((path, content) ->
+            files.put(Bundle.PAGE + path, HexFormat.fromHexDigitsToLong(content.hash(), 0, 2 * Long.BYTES)));
+        return files;
     }
 
     /** Returns the queues and areas that commands have defined, and that a bundle as the first version replaces. */

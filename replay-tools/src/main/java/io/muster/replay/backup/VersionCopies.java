@@ -4,21 +4,33 @@ import io.muster.codecs.Keyword;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.version.PageContent;
+import io.muster.node.version.PageIndex;
 import io.muster.node.version.VersionFile;
+import io.muster.node.version.VersionTransfer;
 import io.muster.operations.master.MasterPages;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The versions of the games in a backup. */
 public final class VersionCopies
 {
+    /** The space that the pages leave to a server on the same disk. */
+    private static final long RESERVE_BYTES = 256L << 20;
+    private static final long PROGRESS_BYTES = 128L << 20;
+
     private VersionCopies()
     {
     }
@@ -27,12 +39,17 @@ public final class VersionCopies
     static void add(final Path partial, final long[] versions, final MasterPages masters, final Consumer<String> out)
         throws IOException
     {
+        final List<Path> backups;
+        try (Stream<Path> all = Files.list(partial.getParent()))
+        {
+            backups = all.sorted(Comparator.reverseOrder()).toList();
+        }
         for (final VersionFile file : filesOf(versions))
         {
             final Path copy = DurableFiles.createDirectories(partial.resolve(VersionFile.FOLDER)).resolve(file.name());
             try
             {
-                if (!linkEarlier(partial.getParent(), file, copy))
+                if (!linkEarlier(backups, partial, copy, file::isIn))
                 {
                     masters.cluster().versions().fetch(file, copy);
                 }
@@ -42,14 +59,58 @@ public final class VersionCopies
                 out.accept("warning: the backup lacks a version: " + missing.getMessage());
             }
         }
+        final List<PageContent> contents = contentsOf(partial, versions);
+        if (!contents.isEmpty())
+        {
+            out.accept("adding the " + contents.size() + " files of the pages");
+            DurableFiles.createDirectories(contents.get(0).in(partial).getParent());
+            fetch(contents.stream().filter((it) -> !linkEarlier(backups, partial, it.in(partial), it::isIn)).toList(),
+                partial, masters.cluster().versions(), out);
+        }
     }
 
-    private static boolean linkEarlier(final Path backups, final VersionFile file, final Path link)
+    private static void fetch(
+        final List<PageContent> contents, final Path partial, final VersionTransfer masters, final Consumer<String> out)
+        throws IOException
     {
-        try (Stream<Path> all = Files.list(backups))
+        final long needed = contents.stream().mapToLong(PageContent::length).sum();
+        final long free = Files.getFileStore(partial).getUsableSpace();
+        if (needed > 0 && free < needed + RESERVE_BYTES)
         {
-            final Optional<Path> earlier = all.map((it) -> it.resolve(VersionFile.FOLDER).resolve(file.name()))
-                .filter(file::isIn).findFirst();
+            throw ErrorCode.BACKUP_SPACE_SHORT.exception("the new files of the pages need " +
+                (needed + RESERVE_BYTES >> 20) + " MiB, and " + partial.getParent() + " has " + (free >> 20) + " MiB");
+        }
+        final List<String> problems = new ArrayList<>();
+        long done = 0;
+        for (final PageContent content : contents)
+        {
+            if (done / PROGRESS_BYTES < (done + content.length()) / PROGRESS_BYTES)
+            {
+                out.accept("copying the pages, " + (done >> 20) + " of " + (needed >> 20) + " MiB");
+            }
+            done += content.length();
+            try
+            {
+                masters.fetch(content, content.in(partial));
+            }
+            catch (final CodedException missing)
+            {
+                problems.add(missing.getMessage());
+            }
+        }
+        if (!problems.isEmpty())
+        {
+            out.accept("warning: the backup lacks " + problems.size() + " files of pages: " + problems.get(0));
+        }
+    }
+
+    private static boolean linkEarlier(
+        final List<Path> backups, final Path partial, final Path link, final Predicate<Path> isWhole)
+    {
+        try
+        {
+            final Optional<Path> earlier =
+                backups.stream().map((it) -> it.resolve(partial.relativize(link))).filter(isWhole).findFirst();
             return earlier.isPresent() && Files.exists(Files.createLink(link, earlier.get()));
         }
         catch (final IOException | UnsupportedOperationException withoutLinks)
@@ -58,11 +119,11 @@ public final class VersionCopies
         }
     }
 
-    /** Returns the names of the versions whose jars a backup lacks. */
+    /** Returns the names of the versions whose jars or pages a backup lacks. */
     public static List<String> missing(final Path backup, final long[] versions)
     {
-        return LongStream.of(versions).filter((version) -> !Files.exists(
-            backup.resolve(VersionFile.FOLDER).resolve(VersionFile.bundleOf(version).name())))
+        return LongStream.of(versions).filter((version) -> !Files.exists(bundleOf(backup, version)) ||
+            !contentsOf(backup, version).stream().allMatch((content) -> Files.exists(content.in(backup))))
             .mapToObj(Keyword::text).toList();
     }
 
@@ -80,11 +141,42 @@ public final class VersionCopies
                         DurableFiles.createDirectories(masterDir.resolve(VersionFile.FOLDER)).resolve(file.name()));
                 }
             }
+            for (final PageContent content : contentsOf(backup, versions))
+            {
+                if (Files.exists(content.in(backup)))
+                {
+                    DurableFiles.createDirectories(content.in(masterDir).getParent());
+                    DurableFiles.copy(content.in(backup), content.in(masterDir));
+                }
+            }
         }
         catch (final IOException ex)
         {
             throw ErrorCode.FILE_UNWRITABLE.exception("cannot copy the versions to " + masterDir + ": " + ex, ex);
         }
+    }
+
+    /** Returns the contents of the large pages of those versions whose bundles a backup has. */
+    private static List<PageContent> contentsOf(final Path backup, final long... versions)
+    {
+        final Map<String, PageContent> contents = new LinkedHashMap<>();
+        for (final long version : versions)
+        {
+            try
+            {
+                PageIndex.of(bundleOf(backup, version)).contents().forEach((it) -> contents.putIfAbsent(it.hash(), it));
+            }
+            catch (final CodedException withoutBundle)
+            {
+                // A missing bundle has a warning of its own.
+            }
+        }
+        return List.copyOf(contents.values());
+    }
+
+    private static Path bundleOf(final Path backup, final long version)
+    {
+        return backup.resolve(VersionFile.FOLDER).resolve(VersionFile.bundleOf(version).name());
     }
 
     private static List<VersionFile> filesOf(final long[] versions)

@@ -1,6 +1,8 @@
 package io.muster.server.page;
 
 import io.muster.codecs.Keyword;
+import io.muster.node.error.CodedException;
+import io.muster.node.version.PageIndex;
 import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.Bundle;
 import io.muster.operations.local.FileTrees;
@@ -10,11 +12,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -22,14 +26,21 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The pages of versions, which are unpacked from the files of the server's master. Owned by the thread of the page. */
+/**
+ * The pages of versions, from the files of the server's master. A page inside its bundle is unpacked. Owned by the
+ * thread of the page.
+ */
 public final class VersionPages
 {
-    private final Path bundles;
+    /** The time for which a browser may still run a page that has been replaced. */
+    private static final long PREVIOUS_NS = TimeUnit.DAYS.toNanos(1);
+
+    private final Path masterDir;
     private final Path unpacked;
     private final Supplier<PublicFiles> versions;
     private final LongSupplier versionOfFolder;
-    private final Map<Long, PageFolder> folders = new HashMap<>();
+    private final Map<Long, Optional<Page>> pages = new HashMap<>();
+    private final Map<Long, Long> replacedNs = new HashMap<>();
 
     /**
      * @param versions        knows the versions that the master lists; null while the session node starts.
@@ -41,7 +52,7 @@ public final class VersionPages
         final Supplier<PublicFiles> versions,
         final LongSupplier versionOfFolder)
     {
-        bundles = masterDir.resolve(VersionFile.FOLDER);
+        this.masterDir = masterDir;
         this.unpacked = unpacked;
         this.versions = versions;
         this.versionOfFolder = versionOfFolder;
@@ -51,35 +62,70 @@ public final class VersionPages
     long current()
     {
         final long current = versions.get() == null ? Keyword.NONE : versions.get().current();
+        final List<Long> replaced = replaced();
+        replacedNs.keySet().retainAll(replaced);
+        replaced.forEach((version) -> replacedNs.computeIfAbsent(version, (first) -> System.nanoTime()));
         return current == versionOfFolder.getAsLong() ? Keyword.NONE : current;
     }
 
-    /** Returns the page of a listed version, if it has one. */
-    Optional<PageFolder> of(final long version) throws IOException
+    private List<Long> replaced()
     {
-        if (!folders.containsKey(version) && versions.get() != null && versions.get().isListed(version))
+        return versions.get() == null ? List.of() : versions.get().replaced();
+    }
+
+    /** Returns the page of a listed version, if it has one. */
+    Optional<Page> of(final long version) throws IOException
+    {
+        if (!pages.containsKey(version) && versions.get() != null && versions.get().isListed(version))
         {
-            folders.keySet().removeIf((known) -> !versions.get().isListed(known));
-            final Set<Path> kept = folders.values().stream().map(PageFolder::root).collect(Collectors.toSet());
+            pages.keySet().removeIf((known) -> !versions.get().isListed(known));
+            final Set<Path> kept = pages.keySet().stream().map(this::folderOf).collect(Collectors.toSet());
             try (Stream<Path> all = Files.list(Files.createDirectories(unpacked)))
             {
                 all.filter((folder) -> !kept.contains(folder)).forEach(FileTrees::delete);
             }
-            folders.put(version, unpack(version));
+            pages.put(version, open(version));
         }
-        return Optional.ofNullable(folders.get(version)).filter((page) -> Files.isDirectory(page.root()));
+        return pages.getOrDefault(version, Optional.empty());
     }
 
     /** Returns the earlier pages whose files browsers may still request, the newest first. */
     List<Page> previous() throws IOException
     {
-        return List.of();
+        final long nowNs = System.nanoTime();
+        final List<Page> previous = new ArrayList<>();
+        for (final long version : replaced())
+        {
+            if (nowNs - replacedNs.getOrDefault(version, nowNs) < PREVIOUS_NS)
+            {
+                of(version).ifPresent(previous::add);
+            }
+        }
+        return previous;
     }
 
-    private PageFolder unpack(final long version) throws IOException
+    private Optional<Page> open(final long version) throws IOException
     {
-        final Path folder = unpacked.resolve(Keyword.text(version));
-        try (ZipFile zip = new ZipFile(bundles.resolve(VersionFile.bundleOf(version).name()).toFile()))
+        final Path bundle = masterDir.resolve(VersionFile.FOLDER).resolve(VersionFile.bundleOf(version).name());
+        try
+        {
+            final PageIndex index = PageIndex.of(bundle);
+            return index.isEmpty() ? unpack(bundle, folderOf(version)) : Optional.of(new IndexedPage(index, masterDir));
+        }
+        catch (final CodedException notFetchedYet)
+        {
+            throw new IOException(notFetchedYet);
+        }
+    }
+
+    private Path folderOf(final long version)
+    {
+        return unpacked.resolve(Keyword.text(version));
+    }
+
+    private static Optional<Page> unpack(final Path bundle, final Path folder) throws IOException
+    {
+        try (ZipFile zip = new ZipFile(bundle.toFile()))
         {
             for (final ZipEntry entry : zip.stream().filter((it) -> it.getName().startsWith(Bundle.PAGE)).toList())
             {
@@ -91,6 +137,6 @@ public final class VersionPages
                 }
             }
         }
-        return new PageFolder(folder);
+        return Files.isDirectory(folder) ? Optional.of(new PageFolder(folder)) : Optional.empty();
     }
 }

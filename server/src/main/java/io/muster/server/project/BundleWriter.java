@@ -1,10 +1,13 @@
 package io.muster.server.project;
 
+import io.muster.codecs.Capability;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.disk.DurableFiles.FileContent;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.StrayFiles;
 import io.muster.node.text.TextFile;
+import io.muster.node.version.PageIndex;
+import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
 import io.muster.operations.cluster.Bundle;
 import org.agrona.CloseHelper;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.zip.ZipFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -30,6 +34,8 @@ public final class BundleWriter implements AutoCloseable
 {
     /** Each kind of file has a lower limit, which its reader checks. */
     private static final int TEXT_BYTES_MAX = 8 << 20;
+    /** A page up to this size stays in the bundle, with which it travels in one request. */
+    private static final int SMALL_PAGE_BYTES_MAX = 1 << 20;
 
     private final Map<String, Entry> entries = new TreeMap<>();
     private final List<ZipFile> jars = new ArrayList<>();
@@ -77,10 +83,13 @@ public final class BundleWriter implements AutoCloseable
             }
             project.data(folder).forEach((path, file) -> addText(prefix + path, file));
         }
-        for (final String path : pathsIn(Bundle.ROOT).stream().filter(StrayFiles::isStray).toList())
+        for (final String path : pathsIn(Bundle.ROOT))
         {
-            entries.remove(path);
-            project.skip(path + " of the jar", ProjectFiles.STRAY);
+            if (StrayFiles.isStray(path) && !path.equals(PageIndex.ENTRY))
+            {
+                entries.remove(path);
+                project.skip(path + " of the jar", ProjectFiles.STRAY);
+            }
         }
     }
 
@@ -91,11 +100,26 @@ public final class BundleWriter implements AutoCloseable
             out.write(TextFile.read(file, TEXT_BYTES_MAX, ErrorCode.VERSION_INVALID).getBytes(UTF_8)))) != null;
     }
 
-    /** Adds the page of a project, in place of that in the jar. */
-    void addPage(final ProjectFiles project) throws IOException
+    /** Adds the page of a project, in place of that in the jar. Of a large page the bundle gets only the index. */
+    void addPage(final ProjectFiles project, final BooleanSupplier allowsOutside, final PageHashes hashes)
+        throws IOException
     {
         pathsIn(Bundle.PAGE).forEach(entries::remove);
-        project.page().forEach((path, file) ->
+        final Map<String, Path> files = project.page();
+        final long bytes = files.values().stream().mapToLong((file) -> file.toFile().length()).sum();
+        PageIndex.requireSize(files.size(), bytes);
+        if (bytes > SMALL_PAGE_BYTES_MAX && allowsOutside.getAsBoolean())
+        {
+            files.keySet().forEach(Bundle::requireInside);
+            entries.put(PageIndex.ENTRY, new Entry(0, hashes.indexOf(files, bytes)::writeTo));
+            return;
+        }
+        if (bytes > VersionFile.BYTES_MAX)
+        {
+            throw ErrorCode.VERSION_TOO_LARGE.exception("a page of more than " + (VersionFile.BYTES_MAX >> 20) +
+                " MiB needs feature level " + Capability.LARGE_PAGES.level() + "; see ./muster upgrade finalize");
+        }
+        files.forEach((path, file) ->
             entries.put(Bundle.PAGE + path, new Entry(file.toFile().length(), (out) -> copy(file, out))));
     }
 

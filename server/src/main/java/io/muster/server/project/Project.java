@@ -15,6 +15,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -40,9 +41,21 @@ public final class Project
     private final List<Path> builtJars;
     private final boolean hasPage;
     private final Path work;
+    private final BooleanSupplier allowsPageOutside;
 
     private Project(final Path root, final List<Path> builtJars, final boolean hasPage, final Path work)
     {
+        this(root, builtJars, hasPage, work, () -> true);
+    }
+
+    private Project(
+        final Path root,
+        final List<Path> builtJars,
+        final boolean hasPage,
+        final Path work,
+        final BooleanSupplier allowsPageOutside)
+    {
+        this.allowsPageOutside = allowsPageOutside;
         this.root = root;
         this.builtJars = builtJars;
         this.hasPage = hasPage;
@@ -77,12 +90,18 @@ public final class Project
     /** Returns this project with only one of its built jars. */
     public Project withJar(final Path jar)
     {
-        return new Project(root, List.of(jar), hasPage, work);
+        return new Project(root, List.of(jar), hasPage, work, allowsPageOutside);
     }
 
     public Project withoutPage()
     {
         return new Project(root, builtJars, false, work);
+    }
+
+    /** @param isAllowed asked only for a large page; false keeps the page inside the bundle. */
+    public Project withPageOutside(final BooleanSupplier isAllowed)
+    {
+        return new Project(root, builtJars, hasPage, work, isAllowed);
     }
 
     /** True if the games must be compiled. */
@@ -183,7 +202,8 @@ public final class Project
                 if (hasPage)
                 {
                     buildPage(jar, writer, sessionUrl);
-                    writer.addPage(files);
+                    writer.addPage(files, allowsPageOutside,
+                        new PageHashes(hasSources() || bundle.startsWith(work) ? work.resolve("hashes.txt") : null));
                 }
                 return writer.write(bundle);
             }

@@ -14,11 +14,13 @@ import io.muster.session.player.PlayerPublisher;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /** Serves the shapes and the public balance data of the versions that the master lists. */
 public final class PublicFiles implements Feature
@@ -39,6 +41,7 @@ public final class PublicFiles implements Feature
     private LongFunction<CompletableFuture<Map<String, byte[]>>> source =
         (version) -> CompletableFuture.completedFuture(Map.of());
     private volatile long current;
+    private volatile List<Long> replaced = List.of();
 
     public PublicFiles(final PlayerPublisher publisher)
     {
@@ -57,6 +60,12 @@ public final class PublicFiles implements Feature
         return current;
     }
 
+    /** Returns the remaining versions that have been current on this node, the latest first. Thread-safe. */
+    public List<Long> replaced()
+    {
+        return replaced;
+    }
+
     /** True if the master lists a version. Thread-safe. */
     public boolean isListed(final long version)
     {
@@ -72,6 +81,7 @@ public final class PublicFiles implements Feature
 
     public void on(final VersionListedDecoder event)
     {
+        final long before = current;
         if (event.state() == VersionState.CURRENT || event.version() == current)
         {
             current = event.state() == VersionState.CURRENT ? event.version() : Keyword.NONE;
@@ -85,6 +95,9 @@ public final class PublicFiles implements Feature
         {
             listed.add(event.version());
         }
+        replaced = Stream.concat(Stream.of(before), replaced.stream()).distinct()
+            .filter((version) -> version != Keyword.NONE && version != current)
+            .filter((version) -> version != event.version() || event.state() != VersionState.GONE).toList();
     }
 
     public void on(final Player player, final ReadVersionFileDecoder query)

@@ -1,0 +1,178 @@
+package io.muster.server.release;
+
+import io.muster.codecs.Capability;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.version.PageContent;
+import io.muster.node.version.PageIndex;
+import io.muster.node.version.PagePart;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.ClusterCall;
+import io.muster.operations.progress.ProgressLine;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Sends the contents of a large page that the masters lack. The masters know how far each content has come, so an
+ * upload has no state of its own: another one continues where a cut one has ended.
+ */
+public final class PageUpload
+{
+    /** The bytes and the files of one request. A master syncs each file before it replies. */
+    private static final int REQUEST_BYTES = 2 << 20;
+    private static final int REQUEST_PARTS = 64;
+    /** The query is repeated after so many requests, since the masters delete what no upload has named lately. */
+    private static final int REQUESTS_PER_QUERY = 32;
+    /** A part is not taken if a master has returned meanwhile, or if the beginning of its file was damaged. */
+    private static final int REFUSALS_MAX = 3;
+
+    private final Map<PageContent, Path> sources = new HashMap<>();
+    private final Map<PageContent, Integer> refusals = new HashMap<>();
+    private final Set<PageContent> sent = new HashSet<>();
+    private final List<PageContent> contents;
+    private final Function<List<PagePart>, int[]> masters;
+    private final ProgressLine progress;
+    /** The next offset of each content, or {@link PagePart#WHOLE}. */
+    private int[] offsets;
+    private long sentBytes;
+
+    /** @param masters as {@link Cluster#store}. */
+    PageUpload(
+        final PageIndex index,
+        final Path folder,
+        final Function<List<PagePart>, int[]> masters,
+        final ProgressLine progress)
+    {
+        index.files().forEach((path, content) -> sources.putIfAbsent(content, folder.resolve(path)));
+        contents = index.contents();
+        this.masters = masters;
+        this.progress = progress;
+    }
+
+    /** True if a cluster takes pages outside their bundles. */
+    public static boolean isPossible(final Cluster cluster)
+    {
+        return cluster.call(ClusterCall.UPGRADE, Cluster.arguments()).path("featureLevel").asInt() >=
+            Capability.LARGE_PAGES.level();
+    }
+
+    /**
+     * Sends the page of a bundle, if that page is outside the bundle. No version changes by this.
+     *
+     * @param folder from which the bundle was built.
+     * @return a sentence, if anything was sent.
+     * @throws CodedException VERSION_NOT_STORED, or VERSION_INCOMPLETE if a file has changed since the build.
+     */
+    public static Optional<String> send(
+        final Cluster cluster, final Path bundle, final Path folder, final ProgressLine progress)
+    {
+        return new PageUpload(PageIndex.of(bundle), folder, cluster::store, progress).run();
+    }
+
+    Optional<String> run()
+    {
+        final List<PagePart> query = PagePart.queriesOf(contents);
+        offsets = contents.isEmpty() ? new int[0] : masters.apply(query);
+        try
+        {
+            for (int requests = 1; lacking().findAny().isPresent(); requests++)
+            {
+                progress.update(() -> "sending the page, " + (sentBytes >> 20) + " of " +
+                    -(-sentBytes - lackingBytes() >> 20) + " MiB");
+                send(lacking().limit(REQUEST_PARTS).toArray());
+                if (requests % REQUESTS_PER_QUERY == 0)
+                {
+                    masters.apply(query);
+                }
+            }
+        }
+        finally
+        {
+            progress.clear();
+        }
+        final String size = sentBytes < 10 << 20 ? -(-sentBytes >> 10) + " KiB" : (sentBytes >> 20) + " MiB";
+        return sent.isEmpty() ? Optional.empty() :
+            Optional.of("Sent " + sent.size() + " of the " + contents.size() + " files of the page, " + size + ".");
+    }
+
+    private IntStream lacking()
+    {
+        return IntStream.range(0, offsets.length).filter((i) -> offsets[i] != PagePart.WHOLE);
+    }
+
+    private long lackingBytes()
+    {
+        return lacking().mapToLong((i) -> contents.get(i).length() - offsets[i]).sum();
+    }
+
+    private void send(final int[] indexes)
+    {
+        final List<PagePart> parts = new ArrayList<>();
+        for (int room = REQUEST_BYTES; room > 0 && parts.size() < indexes.length;)
+        {
+            final int index = indexes[parts.size()];
+            final PagePart part = read(contents.get(index), offsets[index], room);
+            parts.add(part);
+            room -= part.bytes().length;
+        }
+        final int[] replies = masters.apply(parts);
+        for (int i = 0; i < parts.size(); i++)
+        {
+            final PagePart part = parts.get(i);
+            offsets[indexes[i]] = replies[i];
+            sent.add(part.content());
+            sentBytes += part.bytes().length;
+            if (replies[i] != PagePart.WHOLE && replies[i] <= part.offset())
+            {
+                onRefused(part.content());
+            }
+        }
+    }
+
+    private PagePart read(final PageContent content, final int offset, final int bytesMax)
+    {
+        try (InputStream in = Files.newInputStream(sources.get(content)))
+        {
+            final byte[] bytes = new byte[Math.min(bytesMax, content.length() - offset)];
+            in.skipNBytes(offset);
+            if (in.readNBytes(bytes, 0, bytes.length) < bytes.length)
+            {
+                throw changed(content);
+            }
+            return new PagePart(content, offset, bytes);
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.VERSION_INCOMPLETE.exception("cannot read " + sources.get(content) + ": " + ex, ex);
+        }
+    }
+
+    private void onRefused(final PageContent content)
+    {
+        if (!content.isIn(sources.get(content)))
+        {
+            throw changed(content);
+        }
+        if (refusals.merge(content, 1, Integer::sum) > REFUSALS_MAX)
+        {
+            throw ErrorCode.VERSION_NOT_STORED.exception(sources.get(content) + " arrives damaged in each attempt");
+        }
+    }
+
+    private CodedException changed(final PageContent content)
+    {
+        return ErrorCode.VERSION_INCOMPLETE.exception(sources.get(content) + " has changed during the deployment");
+    }
+}
