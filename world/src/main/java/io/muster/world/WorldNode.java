@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.muster.codecs.Capability;
 import io.muster.codecs.world.SlotTable;
 import io.muster.node.NodeResources;
+import io.muster.node.alert.NodeAlerts;
 import io.muster.node.capture.Capture;
 import io.muster.node.link.LinkSettings;
 import io.muster.node.link.MasterLink;
@@ -155,12 +156,20 @@ public final class WorldNode implements Node
         new StorePages(store, accounts::isAway).addTo(commands);
         new DebtPages(features.debts()).addTo(commands);
         new StreamPages(stream).addTo(commands);
+        page.alerts(alerts());
         page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)
             .metrics(stream::writeTo).metrics(features.services().statistics()::writeTo)
             .probes(new NodeProbes(threads.watch(), counters, new Load("slots", Long.MAX_VALUE),
                 () -> problemOf(store, agent)))
             .start();
         return "world " + node.nodeId + " play=" + playEndpoint;
+    }
+
+    private NodeAlerts alerts()
+    {
+        final NodeAlerts alerts = new NodeAlerts();
+        world.storeFile().ifPresent((file) -> alerts.watchDisk(file, node.diskBytesMin));
+        return alerts;
     }
 
     /** Returns the read API, for a process that embeds this node; null before the start, and if it is off. */

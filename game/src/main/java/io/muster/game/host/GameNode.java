@@ -31,6 +31,7 @@ import io.muster.game.version.VersionReports;
 import io.muster.game.worker.WorkerAgent;
 import io.muster.node.Await;
 import io.muster.node.NodeResources;
+import io.muster.node.alert.NodeAlerts;
 import io.muster.node.capture.Capture;
 import io.muster.node.capture.CaptureSettings;
 import io.muster.node.capture.CaptureThread;
@@ -188,9 +189,11 @@ public final class GameNode implements Node
         resources.add(host.agent()::beginStop);
         resources.add(() -> saveGames(host.agent(), saves, threads));
         final TickReport ticks = new TickReport(host.workers().stream().map(WorkerAgent::slowest).toList());
+        final NodeAlerts alerts = new NodeAlerts();
+        alerts.watchDisk(game.spoolDir(node.nodeId), node.diskBytesMin);
         new StorePages(spool.channel())
             .addTo(resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered)))
-            .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))
+            .settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).alerts(alerts)
             .problem(log::problem).probes(probes(threads, log, host.agent().versions()))
             .text("game_types", () -> runningTypes(host.agent()).names())
             .text("game_seats", () -> runningTypes(host.agent()).seats())
