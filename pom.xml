@@ -98,7 +98,7 @@
         <!-- Mail to players: the reference implementation of Jakarta Mail, and for tests a server of SMTP. -->
         <angus-mail.version>2.0.5</angus-mail.version>
         <greenmail.version>2.1.13</greenmail.version>
-        <!-- The sink for Kinesis: the SDK of AWS, with the HTTP client that needs only the JDK. -->
+        <!-- The sink for Kinesis, and backups in S3: the SDK of AWS, with the HTTP client that needs only the JDK. -->
         <aws.version>2.59.7</aws.version>
         <!-- The next three are compared with the master by benchmarks, and not part of any node. An indexed Java collection. -->
         <cqengine.version>3.6.0</cqengine.version>
@@ -534,6 +534,26 @@
                 <!-- Roles: the SDK loads it for a profile with role_arn, and for a web identity. -->
                 <groupId>software.amazon.awssdk</groupId>
                 <artifactId>sts</artifactId>
+                <version>${aws.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>apache-client</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>apache5-client</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>netty-nio-client</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <!-- Backups in stores with the S3 protocol. -->
+                <groupId>software.amazon.awssdk</groupId>
+                <artifactId>s3</artifactId>
                 <version>${aws.version}</version>
                 <exclusions>
                     <exclusion>

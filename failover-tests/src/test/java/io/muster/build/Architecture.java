@@ -118,7 +118,7 @@ final class Architecture
             only("java.sql..", "world", "replay", "benchmarks", "failover"),
             only("com.zaxxer..", "world"),
             only("com.couchbase..", "world"),
-            only("software.amazon..", "world"),
+            only("software.amazon..", "world", "replay.backup"),
             only("org.shredzone..", "server.acme"),
             only("com.nimbusds..", "world"),
             only("org.bouncycastle..", "world", "node.tls"),

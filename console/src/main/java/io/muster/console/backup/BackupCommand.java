@@ -18,12 +18,13 @@ import java.util.Optional;
             " replayed before it counts. ./muster restore starts a new cluster from it."
     },
     subcommands = {BackupRunCommand.class, BackupStatusCommand.class, BackupVerifyCommand.class,
-        BackupPruneCommand.class},
+        BackupPruneCommand.class, BackupUploadCommand.class},
     footer = {
         "  ./muster backup run --to /mnt/backups",
         "  ./muster backup status --to /mnt/backups",
         "  ./muster backup verify --to /mnt/backups",
-        "  ./muster backup prune --to /mnt/backups --keep 7"
+        "  ./muster backup prune --to /mnt/backups --keep 7",
+        "  ./muster backup upload /mnt/backups --to s3://my-bucket/play"
     })
 public final class BackupCommand implements MusterCommand
 {
@@ -40,6 +41,6 @@ public final class BackupCommand implements MusterCommand
     public Integer call()
     {
         throw new ParameterException(
-            spec.commandLine(), "a subcommand is missing: run, status, verify or prune; see --help");
+            spec.commandLine(), "a subcommand is missing: run, status, verify, prune or upload; see --help");
     }
 }

@@ -18,8 +18,12 @@ import java.util.concurrent.Callable;
 @Command(
     name = "prune",
     header = "Delete old backups.",
-    description = "Refuses if the newest backup is damaged, because an older one may be needed.",
-    footer = "  ./muster backup prune --keep 7")
+    description = "Refuses if the newest backup is damaged, because an older one may be needed. In a bucket, it" +
+        " retains that number of backups for each cluster, and a restored cluster counts as another one.",
+    footer = {
+        "  ./muster backup prune --keep 7",
+        "  ./muster backup prune --keep 7 --to s3://my-bucket/play"
+    })
 final class BackupPruneCommand implements Callable<Integer>
 {
     @Spec
@@ -28,6 +32,9 @@ final class BackupPruneCommand implements Callable<Integer>
     @Mixin
     private BackupFolderOption backups;
 
+    @Mixin
+    private S3Options s3;
+
     @Option(names = "--keep", required = true, paramLabel = "N", description = "number of backups to retain")
     @OptionRange(min = 1, max = 100_000)
     private int keep;
@@ -35,6 +42,14 @@ final class BackupPruneCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
+        if (s3.isBucket(backups.place()))
+        {
+            return s3.withBackups(backups.place(), (remote) ->
+            {
+                remote.prune(keep);
+                return 0;
+            });
+        }
         final BackupFolder folder = backups.folder();
         final Path newest = folder.newest();
         return folder.locked(() ->

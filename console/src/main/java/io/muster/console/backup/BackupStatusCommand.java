@@ -1,14 +1,12 @@
 package io.muster.console.backup;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.disk.DurableFiles;
-import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.metrics.MetricsText;
-import io.muster.replay.backup.BackupFolder;
-import io.muster.replay.backup.BackupManifest;
 import io.muster.replay.backup.BackupMetrics;
 import io.muster.replay.backup.BackupText;
+import io.muster.replay.backup.RemoteBackups;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,6 +16,7 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
@@ -31,6 +30,7 @@ import static io.muster.node.text.PlainJson.JSON;
         " They are 0 if it is damaged or missing, and the command still succeeds.",
     footer = {
         "  ./muster backup status",
+        "  ./muster backup status --to s3://my-bucket/play",
         "  ./muster backup status --metrics-file /var/lib/node_exporter/muster_backup.prom"
     })
 final class BackupStatusCommand implements Callable<Integer>
@@ -40,6 +40,9 @@ final class BackupStatusCommand implements Callable<Integer>
 
     @Mixin
     private BackupFolderOption backups;
+
+    @Mixin
+    private S3Options s3;
 
     @Option(names = "--json", description = "print JSON instead of a table")
     private boolean isJson;
@@ -55,35 +58,29 @@ final class BackupStatusCommand implements Callable<Integer>
     public Integer call()
     {
         final PrintWriter out = spec.commandLine().getOut();
-        final BackupFolder folder = backups.folder();
         if (isMetrics || metricsFile != null)
         {
-            reportMetrics(BackupMetrics.read(folder.dir()));
+            reportMetrics(BackupMetrics.read(backups.folder().dir()));
             return 0;
         }
+        final List<ObjectNode> all = s3.isBucket(backups.place()) ?
+            s3.withBackups(backups.place(), RemoteBackups::list) : BackupText.list(backups.folder().dir());
         if (isJson)
         {
-            final ArrayNode all = JSON.createArrayNode().addAll(BackupText.list(folder.dir()));
-            out.println(all.toPrettyString());
+            out.println(JSON.createArrayNode().addAll(all).toPrettyString());
             return 0;
         }
         out.printf(Locale.ROOT, "%-20s %-25s %-25s %14s%n", "backup", "from", "to", "bytes");
-        folder.backups().forEach((backup) -> out.println(line(backup)));
+        all.forEach((backup) -> out.println(line(backup)));
         return 0;
     }
 
-    private static String line(final Path backup)
+    private static String line(final ObjectNode backup)
     {
-        try
-        {
-            final BackupManifest manifest = BackupManifest.read(backup);
-            return String.format(Locale.ROOT, "%-20s %-25s %-25s %,14d", backup.getFileName(), manifest.fromTime(),
-                manifest.toTime(), manifest.bytes());
-        }
-        catch (final CodedException damaged)
-        {
-            return String.format(Locale.ROOT, "%-20s %s", backup.getFileName(), damaged.getMessage());
-        }
+        final Path name = Path.of(backup.get("directory").asText()).getFileName();
+        return backup.has("problem") ? String.format(Locale.ROOT, "%-20s %s", name, backup.get("problem").asText()) :
+            String.format(Locale.ROOT, "%-20s %-25s %-25s %,14d", name, backup.get("fromTime").asText(),
+                backup.get("toTime").asText(), backup.get("bytes").asLong());
     }
 
     private void reportMetrics(final BackupMetrics metrics)

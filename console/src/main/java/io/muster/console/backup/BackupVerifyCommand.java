@@ -15,6 +15,7 @@ import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 
@@ -29,7 +30,8 @@ import java.util.function.UnaryOperator;
     },
     footer = {
         "  ./muster backup verify                              the newest one in ./backups",
-        "  ./muster backup verify /mnt/backups/2026-12-24T120000Z"
+        "  ./muster backup verify /mnt/backups/2026-12-24T120000Z",
+        "  ./muster backup verify s3://my-bucket/play          the newest there, through the temporary directory"
     })
 final class BackupVerifyCommand implements Callable<Integer>
 {
@@ -38,6 +40,9 @@ final class BackupVerifyCommand implements Callable<Integer>
 
     @Mixin
     private BackupFolderOption backups;
+
+    @Mixin
+    private S3Options s3;
 
     @Parameters(arity = "0..1", paramLabel = "BACKUP", description = "directory of one backup (default: the newest)")
     private Path dir;
@@ -48,7 +53,19 @@ final class BackupVerifyCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
+        final Path named = dir == null ? backups.place() : dir;
+        if (s3.isBucket(named))
+        {
+            final Path scratch = Path.of(System.getProperty("java.io.tmpdir"), "muster-backup-" + UUID.randomUUID());
+            return s3.withCopy(named, scratch, spec.commandLine().getErr(),
+                (copy) -> verify(copy, s3.urlOf(named, copy)));
+        }
         final Path backup = dir == null ? backups.folder().newest() : dir;
+        return verify(backup, backup.toString());
+    }
+
+    private int verify(final Path backup, final String place)
+    {
         final BackupDamage damage = BackupDamage.find(backup);
         if (damage != null)
         {
@@ -60,13 +77,13 @@ final class BackupVerifyCommand implements Callable<Integer>
             replay.seek(manifest.digestPosition());
             if (!Long.toHexString(replay.engine().digest()).equals(manifest.digest()))
             {
-                throw ErrorCode.BACKUP_DAMAGED.exception(backup + " is intact, but its replay by this build has" +
+                throw ErrorCode.BACKUP_DAMAGED.exception(place + " is intact, but its replay by this build has" +
                     " another state than the masters had; use the build that made it: " + manifest.build());
             }
         }
-        spec.commandLine().getOut().println(isJson ? BackupText.json(backup, manifest).toPrettyString() :
+        spec.commandLine().getOut().println(isJson ? BackupText.json(place, manifest).toPrettyString() :
             String.format(Locale.ROOT, "%s is intact: %,d bytes, verified to %s (position %,d).",
-                backup, manifest.bytes(), manifest.digestTime(), manifest.digestPosition()));
+                place, manifest.bytes(), manifest.digestTime(), manifest.digestPosition()));
         return 0;
     }
 }

@@ -6,6 +6,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.MasterMembers;
 import io.muster.replay.backup.BackupDamage;
 import io.muster.replay.backup.RatingFiles;
+import io.muster.replay.backup.S3Location;
 import io.muster.replay.backup.VersionCopies;
 import io.muster.replay.log.LogDirectory;
 import io.muster.replay.restore.NewHistory;
@@ -15,12 +16,14 @@ import io.muster.replay.restore.StoreTarget;
 import io.muster.replay.restore.TargetDirectories;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -50,7 +53,9 @@ import java.util.Optional;
     footer = {
         "  ./muster restore backups/2026-12-24T120000Z --into data \\",
         "      --members \"0=10.0.0.1:20000,1=10.0.0.2:20000,2=10.0.0.3:20000\"",
-        "  ./muster restore ... --to-time 2026-12-24T11:58:00Z --dry-run"
+        "  ./muster restore ... --to-time 2026-12-24T11:58:00Z --dry-run",
+        "  ./muster restore s3://my-bucket/play --into data --members 0=127.0.0.1:20000 \\",
+        "      --s3-endpoint https://s3.example.com --s3-credentials s3.keys"
     })
 public final class RestoreCommand implements MusterCommand
 {
@@ -79,8 +84,12 @@ public final class RestoreCommand implements MusterCommand
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "BACKUP", description = "directory of one backup")
-    private Path backup;
+    @Parameters(paramLabel = "BACKUP", description =
+        "directory of one backup; s3://BUCKET/PREFIX/BACKUP; or s3://BUCKET/PREFIX for the newest there")
+    private Path source;
+
+    @Mixin
+    private S3Options s3;
 
     @Option(names = "--into", required = true, paramLabel = "DIRECTORY",
         description = "receives master-0, master-1 and so on, which become master.dir of the masters")
@@ -116,6 +125,30 @@ public final class RestoreCommand implements MusterCommand
         final long timeMaxMs = end == null || end.time == null ? Long.MAX_VALUE : timeMs(end.time);
         final TargetDirectories targets = new TargetDirectories(into, MasterMembers.parse(memberList));
         targets.check(isSetAside);
+        if (!s3.isBucket(source))
+        {
+            return restore(source, targets, positionMax, timeMaxMs);
+        }
+        final boolean isNew = !Files.exists(into);
+        try
+        {
+            return s3.withCopy(source, into.resolve("download.partial"), out,
+                (copy) -> restore(copy, targets, positionMax, timeMaxMs));
+        }
+        finally
+        {
+            if (isNew)
+            {
+                // This deletes only an empty directory, as after a dry run or a refusal.
+                into.toFile().delete();
+            }
+        }
+    }
+
+    private int restore(
+        final Path backup, final TargetDirectories targets, final long positionMax, final long timeMaxMs)
+    {
+        final PrintWriter out = spec.commandLine().getOut();
         final BackupDamage damage = BackupDamage.find(backup, !storeChoice.isLeftOut);
         if (damage != null && !damage.isAfter(positionMax, timeMaxMs))
         {
@@ -143,6 +176,11 @@ public final class RestoreCommand implements MusterCommand
             if (!storeChoice.isLeftOut)
             {
                 RatingFiles.ofBackup(backup).restoreInto(into, out);
+            }
+            if (S3Location.isNamedBy(source) && !Files.exists(into.resolve("conf")))
+            {
+                out.println("Lacks     the settings and the secrets; a server makes new secrets unless you bring its " +
+                    "directory conf. See docs/operating/backup.md#on-a-new-machine");
             }
             out.println("The new cluster has the history " + Long.toHexString(history.id()) + ".");
             out.println("Next: make each directory master.dir of its master, and start all masters. " +

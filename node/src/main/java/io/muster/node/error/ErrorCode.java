@@ -287,6 +287,8 @@ public enum ErrorCode
         "end or cancel some of them"),
     OPERATION_TAKEN(333, ErrorCode.OTHER_RESULT, "another process continues the operation",
         "./muster operation ID --watch shows its progress"),
+    S3_FAILED(1240, ErrorCode.SYSTEM, "the store with the S3 protocol cannot be reached, or refuses a request",
+        "check the endpoint, the region, the bucket and the rights of the keys; see docs/operating/backup.md"),
     BACKUP_RUNNING(350, ErrorCode.REFUSED, "another backup is running in the same directory",
         "wait for its end"),
     NO_BACKUP(351, ErrorCode.SYSTEM, "the directory contains no backup", "./muster backup run makes one"),

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import java.util.zip.ZipException;
 
@@ -26,6 +27,8 @@ record BackupFile(String name, long bytes, String sha256, String crcs)
     static final int BLOCK_BYTES = 64 * 1024;
 
     private static final int DIGITS = 8;
+    private static final Pattern INNER_PATH = Pattern.compile("(?!/|(.*/)?\\.\\.(/|$))\\P{Cntrl}+");
+    private static final Pattern SHA256 = Pattern.compile("\\p{XDigit}{64}");
 
     /** Reads a file of a backup, in either form. */
     static BackupFile of(final Path backup, final Path file) throws IOException
@@ -71,6 +74,12 @@ record BackupFile(String name, long bytes, String sha256, String crcs)
         }
     }
 
+    /** True if the name stays inside the backup, and the hash can be part of a key. */
+    boolean isWellFormed()
+    {
+        return name != null && sha256 != null && INNER_PATH.matcher(name).matches() && SHA256.matcher(sha256).matches();
+    }
+
     /** True for a database of the store or of the accounts. */
     boolean isDatabase()
     {
@@ -87,6 +96,12 @@ record BackupFile(String name, long bytes, String sha256, String crcs)
     boolean isCompressible()
     {
         return isDatabase() || isRatings() || name.startsWith("archive/") && name.endsWith(".rec");
+    }
+
+    /** True for a file that never changes, such as one of a version. The backups in a bucket share it. */
+    boolean isShared()
+    {
+        return !isDatabase() && !isRatings() && !name.startsWith("archive/") && !name.startsWith("cluster/");
     }
 
     /** Returns the offset of the first block that differs from another state of this file, or -1. */

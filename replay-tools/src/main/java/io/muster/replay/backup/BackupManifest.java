@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 
 import static io.muster.node.text.PlainJson.JSON;
 
@@ -45,8 +46,8 @@ public record BackupManifest(
     long bytes,
     List<BackupFile> files)
 {
-    private static final String NAME = "backup.json";
-    private static final String HASH_NAME = "backup.json.sha256";
+    static final String NAME = "backup.json";
+    static final String HASH_NAME = "backup.json.sha256";
 
     /** Returns the names of the SQLite databases in the backup. */
     public List<String> databases()
@@ -72,6 +73,34 @@ public record BackupManifest(
     private static String hashLine(final byte[] text)
     {
         return HexFormat.of().formatHex(BackupFile.newHash().digest(text)) + "  " + NAME + "\n";
+    }
+
+    /**
+     * Parses a description from a bucket, without the CRCs of its files, which would fill the memory.
+     *
+     * @param hashLine null if the upload has not ended.
+     * @param known    the files of other descriptions, which share their records with this one.
+     * @return null if the text is damaged, or is no description of this build.
+     */
+    static BackupManifest outlineOf(final byte[] text, final byte[] hashLine, final Map<BackupFile, BackupFile> known)
+    {
+        try
+        {
+            final BackupManifest all = JSON.readValue(text, BackupManifest.class);
+            if (all == null || all.historyId == null || all.files == null ||
+                !all.files.stream().allMatch((file) -> file != null && file.isWellFormed()) ||
+                hashLine != null && !Arrays.equals(hashLine, hashLine(text).getBytes(StandardCharsets.UTF_8)))
+            {
+                return null;
+            }
+            all.files.replaceAll((file) ->
+                known.computeIfAbsent(new BackupFile(file.name(), file.bytes(), file.sha256(), ""), (same) -> same));
+            return all;
+        }
+        catch (final IOException malformed)
+        {
+            return null;
+        }
     }
 
     /**

@@ -18,11 +18,17 @@ public final class BackupText
     /** Returns the description of a backup without the hashes of its files. */
     public static ObjectNode json(final Path backup, final BackupManifest manifest)
     {
+        return json(backup.toString(), manifest);
+    }
+
+    /** Does the same. @param place a directory or a URL. */
+    public static ObjectNode json(final String place, final BackupManifest manifest)
+    {
         final ObjectNode root = JSON.valueToTree(manifest);
         root.remove("files");
         manifest.databases().forEach(root.putArray("databases")::add);
         manifest.ratings().forEach(root.putArray("ratings")::add);
-        return root.put("directory", backup.toString());
+        return root.put("directory", place);
     }
 
     /** Describes each backup in a directory, oldest first. A damaged one has a {@code problem}. */

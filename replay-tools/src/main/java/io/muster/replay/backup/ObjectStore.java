@@ -1,0 +1,37 @@
+package io.muster.replay.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The objects below one prefix of a bucket. Keys lack that prefix. Each method throws S3_FAILED if the store fails. */
+interface ObjectStore extends AutoCloseable
+{
+    /** A larger file is sent in parts. */
+    int PART_BYTES = 8 << 20;
+
+    /** An entry of a listing. @param time of its upload, by the clock of the store. */
+    record StoredObject(long bytes, Instant time)
+    {
+    }
+
+    /** Returns the objects with some keys. */
+    Map<String, StoredObject> list(Predicate<String> isWanted);
+
+    /** Returns the content of an object that has a known size. */
+    InputStream read(String key, long bytes);
+
+    /** Stores a file. The object appears whole or not at all, but a failure may leave parts. */
+    void put(String key, Path file) throws IOException;
+
+    /** Deletes the parts that failed uploads to a key have left. */
+    void deleteParts(String key);
+
+    void delete(String key);
+
+    @Override
+    void close();
+}

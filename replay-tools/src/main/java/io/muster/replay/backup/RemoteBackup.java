@@ -1,0 +1,70 @@
+package io.muster.replay.backup;
+
+import io.muster.node.disk.BlockGzip;
+import io.muster.replay.backup.ObjectStore.StoredObject;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A backup in a bucket, whole or not.
+ *
+ * @param manifest null if the description is damaged, or is that of another program.
+ * @param objects  the listing in which the backup was found.
+ */
+record RemoteBackup(String name, BackupManifest manifest, Map<String, StoredObject> objects)
+{
+    /** The form of the names of backups. */
+    static final String NAME = "\\d{4}-\\d\\d-\\d\\dT\\d{6}Z(-\\d+)?";
+
+    /** The folder of the files that backups share. Each is named by its SHA-256. */
+    static final String SHARED = "shared/";
+
+    String manifestKey()
+    {
+        return name + "/" + BackupManifest.NAME;
+    }
+
+    String hashKey()
+    {
+        return name + "/" + BackupManifest.HASH_NAME;
+    }
+
+    /** True if the upload has ended, and no deletion has begun. */
+    boolean isFinished()
+    {
+        return objects.containsKey(hashKey());
+    }
+
+    /** True if the backup is finished and the bucket has all its files. Only such a backup counts. */
+    boolean isWhole()
+    {
+        return manifest != null && isFinished() && manifest.files().stream().allMatch((it) -> keyOf(it).isPresent());
+    }
+
+    boolean hasHistory(final String historyId)
+    {
+        return manifest != null && manifest.historyId().equals(historyId);
+    }
+
+    /** Returns the key under which the bucket has a file, unless the object is missing or has a wrong size. */
+    Optional<String> keyOf(final BackupFile file)
+    {
+        return possibleKeysOf(file).stream().filter(objects::containsKey)
+            .filter((key) -> isCompressed(file, key) || objects.get(key).bytes() == file.bytes()).findFirst();
+    }
+
+    /** Returns the keys of a file: plain, compressed and shared. */
+    List<String> possibleKeysOf(final BackupFile file)
+    {
+        final String own = name + "/" + file.name();
+        return file.isCompressible() ? List.of(own, own + BlockGzip.SUFFIX) :
+            file.isShared() ? List.of(SHARED + file.sha256(), own) : List.of(own);
+    }
+
+    boolean isCompressed(final BackupFile file, final String key)
+    {
+        return key.equals(name + "/" + file.name() + BlockGzip.SUFFIX);
+    }
+}
