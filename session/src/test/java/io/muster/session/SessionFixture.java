@@ -15,6 +15,7 @@ import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.session.feature.CycleClock;
 import io.muster.session.gateway.Gateway;
+import io.muster.session.gateway.WebSite;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.SessionNodeList;
 import org.agrona.concurrent.SystemEpochClock;
@@ -61,6 +62,11 @@ public final class SessionFixture implements AutoCloseable
     /** @param overrides names and values of settings, alternating. */
     public SessionFixture(final String... overrides)
     {
+        this((WebSite)null, overrides);
+    }
+
+    public SessionFixture(final WebSite siteOrNull, final String... overrides)
+    {
         final Map<String, String> values = new HashMap<>();
         values.put("session.keyFile", "unused");
         for (int i = 0; i < overrides.length; i += 2)
@@ -73,7 +79,7 @@ public final class SessionFixture implements AutoCloseable
 
         gateway = new Gateway(settings.gateway, settings.gateway.certificate((warning) -> {}), nowNs::get,
             new TickPace(), counters, Capture.DISABLED, failures::add, failures::add);
-        gateway.start();
+        gateway.start(siteOrNull, (warning) -> {});
         agent = new SessionAgent(
             settings,
             new CycleClock(nowNs::get, SystemEpochClock.INSTANCE),

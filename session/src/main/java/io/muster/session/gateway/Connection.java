@@ -48,6 +48,11 @@ final class Connection
     int handshakeBytes;
     /** The connection has carried a request to the {@link WebSite}. */
     boolean isOfSite;
+    /** The connection could carry a request to the site, but has not sent any request yet. */
+    boolean isUnused;
+    /** The connection was added to the {@link IdleConnections}. */
+    boolean isIdle;
+    long acceptedNs;
     boolean isHeartbeatPending;
     boolean isCounted;
     boolean isOpen;

@@ -22,6 +22,7 @@ final class ConnectionTable
 
     private final int loop;
     private final ConnectionLimits limits;
+    private final IdleConnections idle;
     private final GatewayCounters counters;
     private final FrameCapture capture;
     private final ConnectionWriter writer;
@@ -33,17 +34,19 @@ final class ConnectionTable
     private long serial;
     private int turnedAway;
 
-    /** @param limits shared by all event loops. */
+    /** @param limits shared by all event loops, as is the next. */
     ConnectionTable(
         final int loop,
         final int slotCount,
         final ConnectionLimits limits,
+        final IdleConnections idle,
         final GatewayCounters counters,
         final FrameCapture capture,
         final ConnectionWriter writer)
     {
         this.loop = loop;
         this.limits = limits;
+        this.idle = idle;
         this.counters = counters;
         this.capture = capture;
         this.writer = writer;
@@ -65,7 +68,7 @@ final class ConnectionTable
         {
             return null;
         }
-        final boolean isCounted = limits.admit(address) || evictFor(address) && limits.admit(address);
+        final boolean isCounted = admit(address);
         if (!isCounted && turnedAway >= GatewaySettings.REFUSED_CONNECTIONS_MAX)
         {
             return null;
@@ -88,11 +91,12 @@ final class ConnectionTable
      */
     void identify(final Connection connection, final InetAddress address)
     {
+        endIdle(connection);
         if (connection.isCounted)
         {
             limits.release(connection.address);
         }
-        final boolean isCounted = limits.admit(address) || evictFor(address) && limits.admit(address);
+        final boolean isCounted = admit(address);
         turnedAway += (connection.isCounted ? 1 : 0) - (isCounted ? 1 : 0);
         connection.identify(address);
         connection.isCounted = isCounted;
@@ -102,9 +106,63 @@ final class ConnectionTable
         }
     }
 
+    /** Tries again to count a connection, since others may have become idle during its handshakes. */
+    void readmit(final Connection connection)
+    {
+        if (!connection.isCounted && connection.channel.isActive() && admit(connection.address))
+        {
+            connection.isCounted = true;
+            turnedAway--;
+            trackNewcomer(connection);
+        }
+    }
+
+    private boolean admit(final InetAddress address)
+    {
+        while (!limits.admit(address))
+        {
+            if (idle.closeOneFor(address))
+            {
+                counters.evicted.increment();
+            }
+            else if (!evictFor(address))
+            {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Lets a connection of the site give its place to a new connection, until {@link #endIdle}. */
+    void beginIdle(final Connection connection)
+    {
+        if (connection.isCounted && !connection.isClosed)
+        {
+            connection.isIdle = true;
+            idle.add(connection);
+        }
+    }
+
+    /** Returns false if the connection has given its place away. Its channel is about to close then. */
+    boolean endIdle(final Connection connection)
+    {
+        final boolean isKept = !connection.isIdle || idle.remove(connection);
+        connection.isIdle = false;
+        if (!isKept)
+        {
+            connection.isCounted = false;
+            turnedAway++;
+        }
+        return isKept;
+    }
+
     private void trackNewcomer(final Connection connection)
     {
         newcomers.addLong(connection.id);
+        if (newcomers.size() > 2 * slots.length)
+        {
+            newcomers.addLong(newcomers.pollLong()); // A proxy's connection to the site may stay the oldest for days.
+        }
         while (!newcomers.isEmpty() && !isNewcomer(newcomers.peekLong()))
         {
             newcomers.pollLong();
@@ -150,6 +208,10 @@ final class ConnectionTable
     /** Frees the place at once, while the player has time to read the reason. */
     private void evict(final Connection connection)
     {
+        if (!endIdle(connection))
+        {
+            return;
+        }
         counters.evicted.increment();
         limits.release(connection.address);
         connection.isCounted = false;
@@ -175,6 +237,7 @@ final class ConnectionTable
     /** Handles the end of a connection's channel. */
     void onChannelClosed(final Connection connection)
     {
+        endIdle(connection);
         connection.release();
         counters.connections.decrement();
         if (connection.isCounted)

@@ -108,6 +108,7 @@ public final class Gateway implements AutoCloseable
         datagrams =
             new DatagramPort(settings.datagrams, settings.lag, settings.advertised.host, counters, errors::codeOf);
         final ConnectionLimits limits = new ConnectionLimits(settings.limits, gatewayCounters.bufferedBytes);
+        final IdleConnections idle = new IdleConnections(limits);
         final OutboundRing[] rings = new OutboundRing[settings.eventLoops];
         final EventLoopWaker[] wakers = new EventLoopWaker[settings.eventLoops];
         for (final EventExecutor eventLoop : eventLoops)
@@ -122,7 +123,8 @@ public final class Gateway implements AutoCloseable
             final GatewayEventLoop loop = new GatewayEventLoop(
                 eventLoop,
                 clock,
-                new ConnectionTable(index, settings.slotsPerLoop(), limits, gatewayCounters, frameCapture, writer),
+                new ConnectionTable(
+                    index, settings.slotsPerLoop(), limits, idle, gatewayCounters, frameCapture, writer),
                 new FrameFilter(clock, settings, limits, gatewayCounters, writer, inbound),
                 writer,
                 rings[index],

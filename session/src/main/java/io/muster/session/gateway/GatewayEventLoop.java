@@ -25,6 +25,8 @@ final class GatewayEventLoop implements OutboundListener
 {
     /** Several messages for each of a thousand players, so that a loop that is behind needs fewer writes. */
     private static final int DRAIN_MAX = 8192;
+    /** A browser opens connections in advance. One without a request for this time counts as idle. */
+    private static final long UNUSED_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Consumer<Connection> sweep = this::sweep;
 
@@ -96,6 +98,7 @@ final class GatewayEventLoop implements OutboundListener
         final Connection connection = connections.add(channel, address, framing);
         if (connection != null)
         {
+            connection.acceptedNs = clock.nanoTime();
             filter.awaitHandshake(connection);
             startSweeps();
         }
@@ -113,6 +116,24 @@ final class GatewayEventLoop implements OutboundListener
     {
         clock.update();
         connection.deadlineNs = clock.nanoTime() + durationNs;
+    }
+
+    /** Handles an HTTP request. Returns false if the connection has given its place to another. */
+    boolean onRequest(final Connection connection)
+    {
+        connection.isUnused = false;
+        final boolean isKept = connections.endIdle(connection);
+        if (isKept)
+        {
+            connections.readmit(connection);
+        }
+        return isKept;
+    }
+
+    /** The site has completed a reply, and the connection waits for its next request. */
+    void onReplied(final Connection connection)
+    {
+        connections.beginIdle(connection);
     }
 
     /** Completes the handshakes; messages may be sent in both directions. */
@@ -277,6 +298,11 @@ final class GatewayEventLoop implements OutboundListener
         {
             writer.notifyClosed(connection);
             connections.free(connection);
+        }
+        if (connection.isUnused && clock.nanoTime() - connection.acceptedNs > UNUSED_NS)
+        {
+            connection.isUnused = false;
+            connections.beginIdle(connection);
         }
         if (!connection.isClosed)
         {

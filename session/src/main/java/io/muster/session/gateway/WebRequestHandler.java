@@ -16,17 +16,21 @@ import io.netty.handler.codec.http.LastHttpContent;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Date;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Passes the HTTP requests of one connection to the {@link WebSite}, until a request asks for a WebSocket. Until then
- * the connection counts as one whose handshakes are not complete: the limits of the gateway apply, and a player may
- * evict it. A request that arrives before the previous reply is complete gets no reply, and the connection closes.
+ * the connection counts as one whose handshakes are not complete: the limits of the gateway apply, and between
+ * requests it is one of the {@link IdleConnections}. A request that arrives before the previous reply is complete gets
+ * no reply, and the connection closes.
  */
 final class WebRequestHandler extends ChannelInboundHandlerAdapter
 {
-    /** A connection is closed if it takes so long for its next request, or to read a part of a reply. */
-    private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(20);
+    /** A connection is closed if the site takes so long to begin a reply. The site may read a large file first. */
+    private static final long REPLY_NS = TimeUnit.SECONDS.toNanos(60);
+    /** A connection is closed if it takes so long to read a part of a reply. */
+    private static final long PART_NS = TimeUnit.SECONDS.toNanos(20);
 
     private final GatewayEventLoop loop;
     private final Connection connection;
@@ -46,6 +50,7 @@ final class WebRequestHandler extends ChannelInboundHandlerAdapter
         this.connection = connection;
         this.site = site;
         this.forwardedHeader = forwardedHeader;
+        connection.isUnused = true;
     }
 
     @Override
@@ -56,6 +61,11 @@ final class WebRequestHandler extends ChannelInboundHandlerAdapter
         {
             isKeptAlive = false;
             request.release();
+        }
+        else if (!loop.onRequest(connection))
+        {
+            request.release();
+            context.close();
         }
         else if (!request.decoderResult().isSuccess() ||
             request.headers().containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true))
@@ -87,7 +97,7 @@ final class WebRequestHandler extends ChannelInboundHandlerAdapter
         isKeptAlive = HttpUtil.isKeepAlive(request);
         connection.handshakeBytes = 0;
         connection.storeIncomplete(0);
-        loop.allow(connection, IDLE_NS);
+        loop.allow(connection, REPLY_NS);
         // A proxy may use one connection for several browsers, so each request names its own.
         final InetAddress caller = connection.address != null ? connection.address : forwardedHeader.playerOf(
             request.headers(), ((InetSocketAddress)context.channel().remoteAddress()).getAddress());
@@ -98,17 +108,21 @@ final class WebRequestHandler extends ChannelInboundHandlerAdapter
     {
         if (part instanceof HttpResponse head)
         {
-            head.headers()
+            head.headers().set(HttpHeaderNames.DATE, new Date())
                 .set(HttpHeaderNames.CONNECTION, isKeptAlive ? HttpHeaderValues.KEEP_ALIVE : HttpHeaderValues.CLOSE);
         }
         // The listener is added before the write, so that it runs before the next request is read.
         return context.writeAndFlush(part, context.newPromise().addListener((written) ->
         {
-            loop.allow(connection, IDLE_NS);
             isReplying = !(part instanceof LastHttpContent && isKeptAlive);
+            loop.allow(connection, isReplying ? PART_NS : site.idleNs());
             if (!written.isSuccess() || part instanceof LastHttpContent && !isKeptAlive)
             {
                 context.close();
+            }
+            else if (!isReplying)
+            {
+                loop.onReplied(connection);
             }
         }));
     }

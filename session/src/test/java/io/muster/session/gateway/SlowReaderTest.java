@@ -91,8 +91,8 @@ class SlowReaderTest
         final boolean hasTls = true; // An embedded channel has only its pipeline.
         final ConnectionWriter writer = new ConnectionWriter(() -> 0, 1, hasTls, gatewayCounters,
             new RefusalPublisher(new RefusalCounters(counters)), new InboundRing(1 << 16));
-        final ConnectionTable connections = new ConnectionTable(
-            0, 2, limits, gatewayCounters, new FrameCapture(Capture.DISABLED.createRing()), writer);
+        final ConnectionTable connections = new ConnectionTable(0, 2, limits, new IdleConnections(limits),
+            gatewayCounters, new FrameCapture(Capture.DISABLED.createRing()), writer);
         final EmbeddedChannel failing = new EmbeddedChannel();
         failing.config().setAllocator(new FailingAllocator());
         final EmbeddedChannel other = new EmbeddedChannel();
