@@ -87,7 +87,11 @@ final class AccountLoginHandler
                 player.login.returnsTo = Math.max(0, message.loginId());
             }
             player.name = wantsNew ? ofNew : CheckedName.NONE;
-            world.authenticate(player, message, name, wantsNew && ofNew.refusal() == NONE);
+            // A full node creates no account, but for a password: an unknown account would count as a wrong guess.
+            final boolean mayCreate = wantsNew && ofNew.refusal() == NONE;
+            player.login.isCreationDenied =
+                mayCreate && !isCredential && message.kind() != CredentialKind.EMAIL && logins.isFull();
+            world.authenticate(player, message, name, mayCreate && !player.login.isCreationDenied);
         }
     }
 
@@ -116,6 +120,10 @@ final class AccountLoginHandler
         if (isUnknown && player.name != null && player.name.refusal() != NONE)
         {
             publisher.callRefused(player, player.name.refusal(), packet.callId());
+        }
+        else if (packet.code() == RefusalCode.ACCOUNT_UNKNOWN && player.login.isCreationDenied)
+        {
+            logins.closeAsFull(player);
         }
         else if (packet.code() != NONE)
         {

@@ -136,18 +136,29 @@ final class LoginHandler implements Feature
     }
 
     /**
-     * Closes a connection and returns true if only players with a key may log in. The master may keep a place for an
-     * account, so the logins of waiting newcomers do not count against an account while the master enforces the limit.
+     * Closes a connection and returns true if only players with a key may log in. An account may have a place already,
+     * for another device or for its grace time. Only the master knows that, so it decides if it enforces the limit.
      */
     boolean closeIfFull(final Player player, final boolean isAccount)
     {
-        final int taken = isAccount && isMasterCounting ? players.users() : players.usersAndLogins();
-        final boolean isFull = taken >= settings.gateway.limits.guestsMax;
+        final boolean isFull =
+            !(isAccount && isMasterCounting) && players.usersAndLogins() >= settings.gateway.limits.guestsMax;
         if (isFull)
         {
             closer.close(player, CONNECTIONS_FULL);
         }
         return isFull;
+    }
+
+    /** True if the connected users leave no place for a new user. */
+    boolean isFull()
+    {
+        return players.users() >= settings.gateway.limits.guestsMax;
+    }
+
+    void closeAsFull(final Player player)
+    {
+        closer.close(player, CONNECTIONS_FULL);
     }
 
     /** Logs in an authenticated account, or a visitor with its clientId. The other id is 0. */

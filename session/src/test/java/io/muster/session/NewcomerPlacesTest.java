@@ -1,9 +1,15 @@
 package io.muster.session;
 
+import io.muster.codecs.AuthenticateDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.Capability;
+import io.muster.codecs.CredentialKind;
+import io.muster.codecs.LoginAccountEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.node.link.ClusterRules;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +86,32 @@ class NewcomerPlacesTest
             world.authenticated(world.awaitAuthenticate().connectionId(), 1, RefusalCode.NONE);
 
             assertEquals(1, full.awaitUserEnter().places());
+        }
+    }
+
+    @Test
+    void shouldLetAnAccountReachTheMasterFromAFullNodeButCreateNoGuest()
+    {
+        try (SessionFixture full = new SessionFixture(
+            "session.connectionsMax", "4", "session.addressConnectionsMax", "4", "session.keyConnections", "3"))
+        {
+            full.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.KEPT_PLACES.level(), false)));
+            full.loggedIn(500);
+            final ScriptedWorld world = new ScriptedWorld(full);
+            world.slots(41);
+            final byte[] login = ScriptedWorld.loginAccount(1, 0, "Ada", "sixteen bytes of secret");
+            new LoginAccountEncoder().wrap(new UnsafeBuffer(login), MessageHeaderEncoder.ENCODED_LENGTH)
+                .kind(CredentialKind.DEVICE);
+
+            final RawPlayer guest = full.connect().sendMessage(login);
+            final AuthenticateDecoder ofGuest = world.awaitAuthenticate();
+            assertEquals(BooleanType.FALSE, ofGuest.mayCreate());
+            world.authenticated(ofGuest.connectionId(), 1, RefusalCode.ACCOUNT_UNKNOWN);
+            full.expectClosing(guest, RefusalCode.CONNECTIONS_FULL);
+
+            full.connect().sendMessage(login);
+            world.authenticated(world.awaitAuthenticate().connectionId(), 1, RefusalCode.NONE);
+            assertEquals(ScriptedWorld.ACCOUNT_ID, full.awaitUserEnter().accountId());
         }
     }
 

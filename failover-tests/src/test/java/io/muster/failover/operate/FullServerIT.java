@@ -109,6 +109,23 @@ class FullServerIT
         assertTrue(newcomer.player().account().isCreated());
     }
 
+    @Test
+    void shouldLetASecondDeviceTakeOverFromAConnectedOne()
+    {
+        final long instanceId = players.get(0).player().instanceId();
+        final TestPlayer newcomer = new TestPlayer(outside, "Eve",
+            (it) -> it.account().loginOrCreate(Credential.device(Credential.newDeviceSecret()), "Eve"));
+        await(List.of(newcomer), (it) -> it.fullRefusals() >= REFUSALS, inside, outside);
+
+        final TestPlayer second = new TestPlayer(outside, "Ada", (it) -> it.account().login(device));
+
+        await(List.of(second), TestPlayer::isWelcome, inside, outside);
+        assertEquals(0, second.fullRefusals());
+        assertEquals(instanceId, second.player().instanceId());
+        await(players.subList(0, 1), (it) -> it.player().state() == PlayerState.CLOSED, inside, outside);
+        assertFalse(newcomer.isWelcome());
+    }
+
     private void expectRefused(final TestPlayer newcomer)
     {
         final int before = newcomer.fullRefusals();

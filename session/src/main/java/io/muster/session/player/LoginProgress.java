@@ -7,6 +7,8 @@ public final class LoginProgress
     public long callId;
     /** True once a LoginAccount has extended the deadline of the connection. */
     public boolean isExtended;
+    /** True if the last LoginAccount could not create an account because the node was full. */
+    public boolean isCreationDenied;
     /** The key epoch with which the account was authenticated; the master repeats it for a resume. */
     public int keyEpoch;
     /** The login that the client continues by itself; 0 if the player has asked for a login. */
@@ -39,6 +41,7 @@ public final class LoginProgress
     {
         callId = 0;
         isExtended = false;
+        isCreationDenied = false;
         keyEpoch = 0;
         returnsTo = 0;
         isWithinRate = false;
