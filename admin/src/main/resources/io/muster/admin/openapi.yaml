@@ -2689,6 +2689,11 @@ components:
         processes: {type: array, items: {$ref: "#/components/schemas/MonitoredProcess"}}
         operations: {type: array, items: {$ref: "#/components/schemas/Operation"}}
         alerts: {type: array, items: {$ref: "#/components/schemas/Alert"}}
+        facts:
+          type: object
+          description: A line of text for each topic, such as disk, backups and certificate.
+          additionalProperties: {type: string}
+        isServer: {type: boolean, description: "True for servers, whose nodes cannot be started or stopped singly."}
     Rates:
       type: object
       description: Counts, rates for each second, and latencies. A value that is not known is null.
@@ -2748,6 +2753,7 @@ components:
       type: object
       description: A problem that needs an operator.
       properties:
+        name: {type: string, description: The name of its rule for Prometheus and of its runbook.}
         target: {type: string}
         isCritical: {type: boolean}
         text: {type: string}
