@@ -52,6 +52,16 @@
             <groupId>io.muster</groupId>
             <artifactId>muster-admin</artifactId>
         </dependency>
+        <dependency>
+            <groupId>org.shredzone.acme4j</groupId>
+            <artifactId>acme4j-client</artifactId>
+        </dependency>
+        <!-- Annotations of acme4j, without which the compiler warns. -->
+        <dependency>
+            <groupId>com.github.spotbugs</groupId>
+            <artifactId>spotbugs-annotations</artifactId>
+            <scope>provided</scope>
+        </dependency>
         <!-- Annotations of Vert.x, without which the compiler warns. -->
         <dependency>
             <groupId>io.vertx</groupId>

@@ -25,6 +25,7 @@ final class HttpConnection
     private long deadlineNs;
     private boolean isHandling;
     private List<String> methods = List.of();
+    private String location = "";
 
     /** Reads a request and returns the reply. */
     interface RequestHandler
@@ -65,6 +66,12 @@ final class HttpConnection
         methods = pageMethods;
     }
 
+    /** Sets the address to which the reply redirects. */
+    void redirectTo(final String url)
+    {
+        location = url;
+    }
+
     /** Marks the request as complete. The time of the page does not count, and the connection stays open meanwhile. */
     synchronized void beginHandling()
     {
@@ -79,7 +86,9 @@ final class HttpConnection
 
     private void write(final PageReply reply, final boolean hasBody) throws IOException
     {
-        final String head = "HTTP/1.1 " + reply.status() + (reply.status() == HttpPageServer.OK ? " OK" : " Error") +
+        final String head = "HTTP/1.1 " + reply.status() +
+            (reply.status() == HttpPageServer.OK ? " OK" : location.isEmpty() ? " Error" : " Redirect") +
+            (location.isEmpty() ? "" : "\r\nLocation: " + location) +
             "\r\nContent-Type: " + reply.type() +
             "\r\nContent-Length: " + reply.body().length +
             (reply.status() == HttpPageServer.UNAUTHORIZED ? "\r\nWWW-Authenticate: Bearer" : "") +
