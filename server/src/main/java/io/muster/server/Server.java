@@ -28,6 +28,8 @@ import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.local.ServerPlan;
 import io.muster.operations.progress.WaitNotice;
+import io.muster.server.acme.AcmeSettings;
+import io.muster.server.acme.DomainCertificate;
 import io.muster.server.disk.BudgetSettings;
 import io.muster.server.page.PublicSite;
 import io.muster.server.page.VersionPages;
@@ -46,6 +48,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -77,6 +80,7 @@ public final class Server implements Node
     private final PublicSite site;
     private final BackupSchedule backups;
     private final ServerDirectory directory;
+    private final Optional<DomainCertificate> certificate;
 
     private ErrorHandler onFailure;
     private LocalCluster cluster;
@@ -110,6 +114,9 @@ public final class Server implements Node
         directory = new ServerDirectory(plan);
         given.require(session.gatewaySettings().webSocketPort != 0 && admin.port() != 0,
             "commands must find a server, so session.webSocketPort and admin.port cannot be 0");
+        certificate =
+            settings.acme.map((acme) -> new DomainCertificate(acme, session.gatewaySettings().host, url(), alerts));
+        certificate.ifPresent((any) -> session.expectRenewals());
         rejectSharedPorts(given);
     }
 
@@ -126,7 +133,8 @@ public final class Server implements Node
         final GatewaySettings gateway = session.gatewaySettings();
         final Set<Integer> ports = new HashSet<>();
         IntStream.concat(Stream.of(ProcessKind.values()).mapToInt((kind) -> plan.node(kind).statusPort()),
-            IntStream.of(gateway.webSocketPort, gateway.tcpPort, admin.port(), settings.status.port()))
+            IntStream.of(gateway.webSocketPort, gateway.tcpPort, admin.port(), settings.status.port(),
+            settings.acme.map(AcmeSettings::httpPort).orElse(0)))
             .forEach((port) -> given.require(port <= 0 || ports.add(port),
                 "two services of the server have the TCP port " + port + "; give each a port of its own"));
     }
@@ -142,6 +150,7 @@ public final class Server implements Node
     {
         open(onAnyFailure);
         final List<Path> jars = served.build(url(), settings.furtherJars, directory.isNew());
+        certificate.map(resources::add).ifPresent(DomainCertificate::start);
         startNodes();
         startGameNode(jars, Map.of(), false);
         return description();
@@ -172,6 +181,7 @@ public final class Server implements Node
     {
         final GatewaySettings gateway = session.gatewaySettings();
         Preflight.checkTcpPort(gateway.host, gateway.webSocketPort);
+        certificate.ifPresent(DomainCertificate::checkPort);
         Preflight.checkTcpPort(gateway.tcpHost, gateway.tcpPort);
         Preflight.checkTcpPort(admin.host(), admin.port());
         Preflight.checkTcpPort(settings.status.host(), settings.status.port());

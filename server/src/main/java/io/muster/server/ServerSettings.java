@@ -8,6 +8,7 @@ import io.muster.node.text.JarList;
 import io.muster.operations.local.HostsFile;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.local.ServerPlan;
+import io.muster.server.acme.AcmeSettings;
 import io.muster.session.gateway.GatewaySettings;
 
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -61,6 +63,7 @@ final class ServerSettings
     final ServerPlan plan;
     final StatusSettings status;
     final List<Path> furtherJars;
+    final Optional<AcmeSettings> acme;
 
     private final Settings given;
     private final Map<String, String> defaults = new HashMap<>(DEFAULTS);
@@ -100,6 +103,8 @@ final class ServerSettings
         {
             ON_IF_NEW.forEach((flag) -> defaults.put(flag, "true"));
         }
+        acme = AcmeSettings.of(given, plan.data(), plan.serverCount());
+        acme.map(AcmeSettings::defaults).ifPresent(defaults::putAll);
         defaults.putAll(options.defaults());
     }
 

@@ -99,6 +99,21 @@ class ServerTest
     }
 
     @Test
+    void shouldDeriveThePublicAddressFromADomain()
+    {
+        final Settings settings = settingsOf("server.domain=Play.example.com", "server.acmeUrl=https://127.0.0.1/dir");
+
+        try (Server server = server(settings))
+        {
+            assertEquals("wss://play.example.com:443/", server.url());
+        }
+
+        assertEquals(List.of("session.host=0.0.0.0", "session.playerHost=play.example.com"), settings.describe()
+            .stream().filter((it) -> it.name().matches(".*[hH]ost") && !it.value().equals("127.0.0.1"))
+            .map((it) -> it.name() + "=" + it.value()).toList());
+    }
+
+    @Test
     void shouldChangeNothingInTheDataOfANewerRelease() throws IOException
     {
         stamp("featureLevel = " + (FeatureLevel.NEWEST + 1) + ", build = 9.9");

@@ -4,9 +4,11 @@ import io.muster.console.Muster;
 import io.muster.console.command.DataFolderOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
+import io.muster.node.error.ErrorCode;
 import io.muster.node.process.NodeProcess;
 import io.muster.server.Server;
 import io.muster.server.ServerOptions;
+import io.muster.server.acme.AcmeSettings;
 import io.muster.server.project.Project;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,12 +27,13 @@ import java.util.Map;
     header = "Run a whole server in one process, as in production.",
     description = {
         "Runs a node of each kind, the web console and SQLite, and makes backups. One port serves the page, WebSocket" +
-            " and the read API: the first port plus 34, on 127.0.0.1 unless session.host is set.",
+            " and the read API: the first port plus 34, on 127.0.0.1 unless --domain or session.host is set.",
         "",
         "It prints a line that begins with `ready`, and stops on SIGTERM, SIGINT or `muster down`. Other commands" +
             " reach it with the same --data. MUSTER_JVM has further flags of its JVM." },
     footer = {
         "  ./muster serve --data /var/lib/muster my-game",
+        "  ./muster serve --domain play.example.com my-game      public, with its own certificate",
         "  ./muster serve --data trial --first-port 30000        with the sample games",
         "  ./muster serve --print-settings                       every setting with its range and purpose" })
 public final class ServeCommand implements MusterCommand
@@ -41,6 +44,11 @@ public final class ServeCommand implements MusterCommand
     @Parameters(paramLabel = "PROJECT", arity = "0..1",
         description = "a project of `muster new`, which is built; a directory with jars; or one jar")
     private Path root;
+
+    @Option(names = "--domain", paramLabel = "NAME",
+        description = "serve https://NAME/ on all addresses, with a certificate from Let's Encrypt, whose terms this" +
+            " accepts; needs the ports 80 and 443; may be repeated")
+    private List<String> domains;
 
     @Option(names = "--first-port", paramLabel = "PORT", defaultValue = "20000",
         description = "first of 100 ports, unless master.members names it")
@@ -67,6 +75,14 @@ public final class ServeCommand implements MusterCommand
     @Override
     public Integer call()
     {
+        if (domains != null)
+        {
+            if (String.join("", domains).replace(',', ' ').isBlank())
+            {
+                throw ErrorCode.OPTION_INVALID.exception("--domain needs a name, such as play.example.com");
+            }
+            settings.put(AcmeSettings.DOMAIN, String.join(",", domains));
+        }
         final Path data = dataOption.data.toAbsolutePath().normalize();
         final Project project = root == null ? Project.SAMPLES : Project.of(root, data.resolve("build"), !isPageOff);
         final ServerOptions options =
