@@ -263,6 +263,12 @@ public final class DevServer implements Node
     }
 
     @Override
+    public boolean outlastsPauses()
+    {
+        return server.outlastsPauses();
+    }
+
+    @Override
     public int closeLimitS()
     {
         return server.closeLimitS();
