@@ -47,10 +47,14 @@ final class BackupSchedule implements AutoCloseable
     private final int keep;
     private final ServerPlan plan;
     private final KeptBackups kept;
+    private final BackupForm form;
     private final NodeAlerts alerts;
     private final UnaryOperator<List<String>> launcher;
     private final CountDownLatch stop = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "backups");
+
+    /** The last backup that the bucket is known to have. After a start, an upload finds that out. */
+    private Path uploaded;
 
     BackupSchedule(
         final Settings settings,
@@ -66,6 +70,7 @@ final class BackupSchedule implements AutoCloseable
         this.plan = plan;
         this.alerts = alerts;
         this.launcher = launcher;
+        form = new BackupForm(settings, alerts);
         kept = new KeptBackups(dir, System.out::println);
         budget = new DiskBudget(limits, kept, this::neededBytes, alerts);
     }
@@ -113,6 +118,7 @@ final class BackupSchedule implements AutoCloseable
                     System.err.println(ErrorCode.SERVER_BACKUP_FAILED.exception(problem).report());
                 }
                 alerts.set(AlertKind.BACKUP_FAILED, problem);
+                uploadIfMissing();
             }
         }
         catch (final InterruptedException ignore)
@@ -149,7 +155,7 @@ final class BackupSchedule implements AutoCloseable
             String problem = budget.makeRoomForBackup();
             if (problem == null)
             {
-                problem = problemOf(List.of("run", "--data", plan.data().toString(), "--to", kept.dir().toString()));
+                problem = problemOf(form.run(plan.data(), kept.dir()));
             }
             if (problem == null)
             {
@@ -162,6 +168,25 @@ final class BackupSchedule implements AutoCloseable
         catch (final CodedException | UncheckedIOException ex)
         {
             return ex.getMessage();
+        }
+    }
+
+    /** Uploads the newest backup. So a failed upload is repeated after each pause, and holds back no local backup. */
+    private void uploadIfMissing() throws InterruptedException
+    {
+        try
+        {
+            final Path newest = form.isUploaded() ? kept.lastGood().orElse(null) : null;
+            if (newest != null && !newest.equals(uploaded))
+            {
+                final String problem = problemOf(form.upload(newest, keep));
+                uploaded = problem == null ? newest : null;
+                form.onUpload(newest, problem);
+            }
+        }
+        catch (final CodedException | UncheckedIOException ignore)
+        {
+            // The backup has reported a directory that cannot be read.
         }
     }
 
