@@ -3,20 +3,24 @@ package io.muster.node.capture;
 import io.muster.codecs.CaptureBatchDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import org.agrona.BitUtil;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import java.util.zip.ZipException;
 
 /**
  * Reads one file of a capture, batch by batch. The files of Chronicle Queue consist of documents, each at a multiple of
@@ -37,8 +41,10 @@ final class CaptureFileReader implements AutoCloseable
     private static final byte[] ZEROS = new byte[16 << 10];
 
     private final Path path;
-    private final FileChannel channel;
-    private final long size;
+    /** At most one of these two is open. */
+    private FileChannel channel;
+    private CompressedFile compressed;
+    private long size;
     private final ByteBuffer window = ByteBuffer.allocate(2 * BATCH_BYTES_MAX).order(ByteOrder.LITTLE_ENDIAN);
     private final UnsafeBuffer buffer = new UnsafeBuffer(window);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -57,8 +63,11 @@ final class CaptureFileReader implements AutoCloseable
         this.path = path;
         try
         {
-            channel = FileChannel.open(path, StandardOpenOption.READ);
-            size = channel.size();
+            open();
+        }
+        catch (final ZipException | EOFException ex)
+        {
+            fail("the archive is cut off or damaged: " + ex.getMessage());
         }
         catch (final IOException ex)
         {
@@ -67,12 +76,28 @@ final class CaptureFileReader implements AutoCloseable
         window.limit(0);
     }
 
-    /** Returns the files of a capture, oldest first. */
+    /** The file may have been compressed since it was listed. */
+    private void open() throws IOException
+    {
+        try
+        {
+            channel = FileChannel.open(CompressedFile.plainOf(path), StandardOpenOption.READ);
+            size = channel.size();
+        }
+        catch (final NoSuchFileException isCompressed)
+        {
+            compressed = new CompressedFile(CompressedFile.of(path));
+            size = compressed.size();
+        }
+    }
+
+    /** Returns the files of a capture, oldest first. A file that exists in both forms is listed once. */
     static List<Path> list(final Path dir)
     {
         try (Stream<Path> files = Files.list(dir))
         {
-            return files.filter((file) -> file.getFileName().toString().endsWith(SUFFIX)).sorted().toList();
+            return files.map(CompressedFile::plainOf).filter((file) -> file.getFileName().toString().endsWith(SUFFIX))
+                .distinct().sorted().map((file) -> Files.exists(file) ? file : CompressedFile.of(file)).toList();
         }
         catch (final IOException ex)
         {
@@ -260,7 +285,8 @@ final class CaptureFileReader implements AutoCloseable
             int read = 0;
             while (window.hasRemaining() && read >= 0)
             {
-                read = channel.read(window, place + window.position());
+                read = channel != null ? channel.read(window, place + window.position()) :
+                    compressed.read(window, place + window.position());
             }
             window.flip();
         }
@@ -313,8 +339,8 @@ final class CaptureFileReader implements AutoCloseable
     }
 
     @Override
-    public void close() throws IOException
+    public void close()
     {
-        channel.close();
+        CloseHelper.closeAll(channel, compressed);
     }
 }

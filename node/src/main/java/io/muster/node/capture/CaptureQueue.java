@@ -94,7 +94,7 @@ final class CaptureQueue implements AutoCloseable
         {
             appender = queue.createAppender();
             // An incomplete write of a killed process is never overwritten.
-            cycleMs = (queue.lastCycle() + 1L) * CYCLE_MS;
+            cycleMs = Math.max((queue.lastCycle() + 1L) * CYCLE_MS, afterNewestFileMs());
             roll();
             retention.await();
         }
@@ -103,6 +103,15 @@ final class CaptureQueue implements AutoCloseable
             CloseHelper.quietClose(queue);
             throw ex;
         }
+    }
+
+    /** Chronicle does not know the compressed files, and could give a new file one of their names. */
+    private long afterNewestFileMs()
+    {
+        return CaptureFileReader.list(settings.dir).stream().map((it) -> it.getFileName().toString())
+            .filter((name) -> name.matches("\\d{8}-\\d{4}\\..*"))
+            .mapToLong((name) -> Instant.from(NAME.parse(name.split("\\.")[0])).toEpochMilli() + CYCLE_MS)
+            .max().orElse(Long.MIN_VALUE);
     }
 
     /**
@@ -142,6 +151,11 @@ final class CaptureQueue implements AutoCloseable
         try (DocumentContext document = appender.writingDocument())
         {
             write(document, batch, length);
+        }
+        if (fileBytes == 0 && settings.compresses)
+        {
+            // Chronicle has ended the previous file only with this write.
+            CaptureCompression.before(file);
         }
         fileBytes += length;
         uncheckedBytes += length;

@@ -63,13 +63,20 @@ final class CaptureRetention
         {
             final long bytes = files.get(i).length();
             final long writtenMs = files.get(i).lastModified();
-            if (files.get(i).delete())
+            if (delete(files.get(i)))
             {
                 deleteVersionsUnusedSince(writtenMs - 2 * CaptureSettings.VERSION_MARK_MS);
                 freedBytes += bytes;
                 counters.filesDropped.increment();
             }
         }
+    }
+
+    /** Deletes a file in both forms, since it may have been compressed after it was listed. */
+    static boolean delete(final File file)
+    {
+        final boolean wasPlain = CompressedFile.plainOf(file.toPath()).toFile().delete();
+        return CompressedFile.of(file.toPath()).toFile().delete() || wasPlain;
     }
 
     private void deleteVersionsUnusedSince(final long epochMs)

@@ -19,6 +19,7 @@ public final class CaptureSettings
     public final int ringBytes;
     public final long diskBytesMin;
     public final long stateIntervalNs;
+    final boolean compresses;
 
     public CaptureSettings(final Settings settings)
     {
@@ -34,6 +35,7 @@ public final class CaptureSettings
         diskBytesMin = settings.bytes("capture.diskMin", "256m", "0", "1024g", "disk space that is left free");
         stateIntervalNs = settings.durationNs(
             "capture.stateInterval", "1s", "10ms", "1h", "game nodes: interval of captured game states");
+        compresses = settings.flag("capture.compress", false, "compress each closed file");
 
         settings.require(Integer.bitCount(ringBytes) == 1, "capture.ring must be a power of two");
         settings.require(bytesMax >= 4 * rollBytes, "capture.max must be at least four times capture.roll");

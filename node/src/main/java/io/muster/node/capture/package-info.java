@@ -6,6 +6,7 @@
  * </pre>
  * Each thread copies its messages into a ring of its own, which never blocks: if the ring is full, messages are dropped
  * and counted. The thread of the writer empties all rings and owns the files; a short-lived thread deletes the oldest
- * files. The reader does not need Chronicle's classes, changes nothing, and copes with corrupt files.
+ * files, and another compresses closed files. The reader does not need Chronicle's classes, changes nothing, and copes
+ * with corrupt files.
  */
 package io.muster.node.capture;

@@ -1,0 +1,133 @@
+package io.muster.node.capture;
+
+import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * A closed file of a capture as a ZIP archive. Each entry has the next block of the file, so a reader can go to any
+ * offset, and damage costs one block. {@code unzip -p} gives the original file.
+ */
+final class CompressedFile implements AutoCloseable
+{
+    static final String SUFFIX = ".zip";
+
+    private static final int BLOCK_BYTES = 1 << 20;
+    /** Stands for the bytes of a damaged block. These form no valid document, and no end of the file. */
+    private static final byte DAMAGED = 1;
+
+    private final ZipFile zip;
+    private final List<? extends ZipEntry> blocks;
+    private final byte[] block = new byte[BLOCK_BYTES];
+    private int loaded = -1;
+
+    CompressedFile(final Path path) throws IOException
+    {
+        zip = new ZipFile(path.toFile());
+        blocks = zip.stream().toList();
+    }
+
+    /** Returns the name that a file has after its compression. */
+    static Path of(final Path plain)
+    {
+        return plain.resolveSibling(plainOf(plain).getFileName() + SUFFIX);
+    }
+
+    /** Returns the name that a file had before its compression. */
+    static Path plainOf(final Path file)
+    {
+        return file.resolveSibling(file.getFileName().toString().replaceFirst("\\.zip$", ""));
+    }
+
+    /** Replaces a closed file by its compressed form, with the same time. A failure leaves the file as it is. */
+    static void compress(final Path plain) throws IOException
+    {
+        final Path part = plain.resolveSibling("compressing.part");
+        try
+        {
+            write(plain, part);
+            Files.setLastModifiedTime(part, Files.getLastModifiedTime(plain));
+            Files.move(part, of(plain), StandardCopyOption.ATOMIC_MOVE);
+            if (!Files.deleteIfExists(plain))
+            {
+                // The file has given way meanwhile, and later files may have too.
+                Files.deleteIfExists(of(plain));
+            }
+        }
+        finally
+        {
+            Files.deleteIfExists(part);
+        }
+    }
+
+    private static void write(final Path plain, final Path to) throws IOException
+    {
+        try (InputStream in = Files.newInputStream(plain); FileOutputStream file = new FileOutputStream(to.toFile());
+            ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(file, 1 << 16)))
+        {
+            final byte[] bytes = new byte[BLOCK_BYTES];
+            for (int number = 0, length; (length = in.readNBytes(bytes, 0, BLOCK_BYTES)) > 0; number++)
+            {
+                out.putNextEntry(new ZipEntry(String.valueOf(number)));
+                out.write(bytes, 0, length);
+            }
+            out.finish();
+            out.flush();
+            file.getFD().sync();
+        }
+    }
+
+    /** Returns the length of the original file. */
+    long size()
+    {
+        return blocks.isEmpty() ? 0 : (blocks.size() - 1L) * BLOCK_BYTES +
+            Math.max(0, Math.min(BLOCK_BYTES, blocks.get(blocks.size() - 1).getSize()));
+    }
+
+    /** Reads as {@link java.nio.channels.FileChannel#read(ByteBuffer, long)} would in the original file. */
+    int read(final ByteBuffer into, final long place)
+    {
+        if (place >= size())
+        {
+            return -1;
+        }
+        load((int)(place / BLOCK_BYTES));
+        final int offset = (int)(place % BLOCK_BYTES);
+        final int length = (int)Math.min(Math.min(into.remaining(), BLOCK_BYTES - offset), size() - place);
+        into.put(block, offset, length);
+        return length;
+    }
+
+    private void load(final int number)
+    {
+        if (number != loaded)
+        {
+            loaded = number;
+            Arrays.fill(block, DAMAGED);
+            try (InputStream in = zip.getInputStream(blocks.get(number)))
+            {
+                in.readNBytes(block, 0, BLOCK_BYTES);
+            }
+            catch (final IOException damaged)
+            {
+                // The checksums of the batches show how much of the block is left.
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException
+    {
+        zip.close();
+    }
+}

@@ -1,0 +1,107 @@
+package io.muster.node.capture;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class CompressedCaptureTest extends CaptureFixture
+{
+    private static final int MESSAGES = 3_500;
+
+    @BeforeEach
+    void captureTwoFiles()
+    {
+        set.put("capture.compress", "true");
+        set.put("capture.roll", "3m");
+        open();
+        fill(MESSAGES);
+        finishAll();
+    }
+
+    @Test
+    void shouldCompressOnlyClosedFilesAndReadBothForms() throws IOException
+    {
+        assertEquals(List.of(true, false), compressedFiles());
+        assertTrue(Files.size(first()) < 300_000);
+        assertEquals(MESSAGES, readAll().size());
+    }
+
+    @Test
+    void shouldGiveNoNewFileTheNameOfACompressedFile() throws IOException
+    {
+        CompressedFile.compress(CaptureFileReader.list(dir).get(1));
+        nowMs -= 3_600_000;
+
+        open();
+        fill(1);
+        finishAll();
+
+        assertEquals(List.of(true, true, false), compressedFiles());
+        assertEquals(MESSAGES + 1, readAll().size());
+    }
+
+    @Test
+    void shouldReadAFileOnceThatAKillHasLeftInBothForms() throws IOException
+    {
+        final Path plain = CaptureFileReader.list(dir).get(1);
+        final byte[] bytes = Files.readAllBytes(plain);
+        try (CaptureReader listedBefore = new CaptureReader(dir, false))
+        {
+            CompressedFile.compress(plain);
+            assertEquals(MESSAGES, count(listedBefore));
+        }
+        Files.write(plain, bytes);
+
+        assertEquals(MESSAGES, readAll().size());
+    }
+
+    @Test
+    void shouldReportDamageAndSalvageTheOtherBlocksAndFiles() throws IOException
+    {
+        final byte[] bytes = Files.readAllBytes(first());
+        Arrays.fill(bytes, 2_000, 2_100, (byte)-1);
+        Files.write(first(), bytes);
+        final int ofOtherBlocks = salvaged();
+        assertTrue(ofOtherBlocks > 2 * MESSAGES / 3 && ofOtherBlocks < MESSAGES, ofOtherBlocks + " messages");
+
+        Files.write(first(), Arrays.copyOf(bytes, bytes.length / 2));
+
+        assertTrue(salvaged() > 0);
+    }
+
+    private int salvaged()
+    {
+        try (CaptureReader reader = new CaptureReader(dir, true))
+        {
+            final int count = count(reader);
+            assertNotNull(reader.corruption());
+            return count;
+        }
+    }
+
+    private void finishAll()
+    {
+        finish();
+        CompletableFuture.runAsync(() -> {}, CaptureCompression.THREAD).join();
+    }
+
+    private Path first()
+    {
+        return CaptureFileReader.list(dir).get(0);
+    }
+
+    private List<Boolean> compressedFiles()
+    {
+        return CaptureFileReader.list(dir).stream().map((it) -> it.toString().endsWith(".zip")).toList();
+    }
+}
