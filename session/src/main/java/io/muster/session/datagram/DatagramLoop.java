@@ -61,6 +61,7 @@ public final class DatagramLoop
         {
             return null;
         }
+        port.onOffer(connection.calledAddress());
         final byte[] secret = new byte[UdpEnvelope.SECRET_BYTES];
         random.nextBytes(secret);
         new UnsafeBuffer(secret).putLong(0, connection.id(), ByteOrder.LITTLE_ENDIAN);
@@ -122,11 +123,12 @@ public final class DatagramLoop
     }
 
     /** Receives a datagram within the limits of length. Any thread may call it. @param sender null for WebTransport. */
-    void onDatagram(final long connectionId, final ByteBuf datagram, final InetSocketAddress sender)
+    void onDatagram(
+        final long connectionId, final ByteBuf datagram, final InetSocketAddress sender, final DatagramSocket socket)
     {
         if (executor.inEventLoop())
         {
-            receive(connectionId, datagram, sender);
+            receive(connectionId, datagram, sender, socket);
         }
         else if (waiting.get() >= WAITING_MAX)
         {
@@ -138,7 +140,7 @@ public final class DatagramLoop
             datagram.retain();
             executor.execute(() ->
             {
-                receive(connectionId, datagram, sender);
+                receive(connectionId, datagram, sender, socket);
                 datagram.release();
                 if (waiting.decrementAndGet() % FLUSHED_TOGETHER == 0)
                 {
@@ -148,7 +150,8 @@ public final class DatagramLoop
         }
     }
 
-    private void receive(final long connectionId, final ByteBuf datagram, final InetSocketAddress sender)
+    private void receive(
+        final long connectionId, final ByteBuf datagram, final InetSocketAddress sender, final DatagramSocket socket)
     {
         final PlayerDatagrams player = players.get(connectionId);
         final int length = datagram.readableBytes();
@@ -165,7 +168,7 @@ public final class DatagramLoop
         }
         else
         {
-            player.onUdp(incoming, length, sender);
+            player.onUdp(incoming, length, sender, socket);
         }
     }
 
@@ -187,9 +190,9 @@ public final class DatagramLoop
 
     void transmit(
         final UdpEnvelope envelope, final DirectBuffer sent, final int bodyBytes, final long challenge,
-        final InetSocketAddress to)
+        final InetSocketAddress to, final DatagramSocket socket)
     {
         final int length = envelope.seal(UdpEnvelope.FROM_SESSION, sent, bodyBytes, challenge, outgoing);
-        port.send(direct.clear().put(outgoing.byteArray(), 0, length).flip(), to);
+        socket.send(direct.clear().put(outgoing.byteArray(), 0, length).flip(), to);
     }
 }

@@ -1,59 +1,61 @@
 package io.muster.session.datagram;
 
-import io.muster.codecs.datagram.UdpEnvelope;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.Counters;
 import io.muster.session.frame.BatchClock;
 import io.muster.session.lag.LagSettings;
 import io.muster.session.ring.ConnectionIds;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.PooledByteBufAllocator;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.FixedRecvByteBufAllocator;
-import io.netty.channel.nio.AbstractNioChannel;
-import io.netty.channel.socket.DatagramPacket;
-import io.netty.channel.socket.nio.NioDatagramChannel;
+import io.netty.handler.codec.quic.Quic;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.EventExecutor;
+import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
+import java.net.NetworkInterface;
+import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.UnresolvedAddressException;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The UDP port for players. Passes each datagram to QUIC, or to the event loop that has its connection. */
-public final class DatagramPort extends ChannelInboundHandlerAdapter
+/**
+ * The UDP port for players. A player drops a reply from another address than the one that it has called, and a socket
+ * on all addresses replies from that of the route. So such a port also has a socket for each address of the machine.
+ */
+public final class DatagramPort
 {
-    /** Longer than any valid datagram, so that the length shows one that is too long. */
-    private static final int READ_BYTES = 2_048;
-    /** Datagrams in one read, after which the event loop serves the connections. */
-    private static final int READS_MAX = 512;
-    /** Further datagrams for each player. A loop that reads less than it sends would leave inputs in the socket. */
-    private static final int READS_PER_PLAYER = 4;
-    /** The kernel grants at most net.core.rmem_max and net.core.wmem_max. */
-    private static final int SOCKET_BYTES = 4 << 20;
+    /** A machine that takes a whole network has more addresses. The others get replies from that of the route. */
+    private static final int ADDRESSES_MAX = 32;
+    /** If no datagram follows so many offers, the port cannot be reached. */
+    private static final int UNTAKEN_OFFERS = 20;
+    private static final int UNTAKEN_S = 30;
 
     final DatagramCounters counters;
     final String playerHost;
+    final LagSettings lag;
+    final ErrorHandler onError;
+    Runnable onRead;
+    /** Null without the native library of QUIC. */
+    WebTransportCertificates certificates;
 
     private final List<DatagramLoop> loops = new ArrayList<>();
-    private final FixedRecvByteBufAllocator reads = new FixedRecvByteBufAllocator(READ_BYTES);
+    private final Set<InetAddress> addresses = new HashSet<>();
     private final DatagramSettings settings;
-    private final LagSettings lag;
-    private final ErrorHandler onError;
-    private Runnable onRead;
-    private volatile WebTransportServer webTransport;
-    private volatile Channel channel;
+    private EventLoop eventLoop;
+    private Consumer<String> warnings;
+    private DatagramChannel first;
+    private int offers;
+    private volatile InetSocketAddress bound;
 
     /** @param onError receives what a read has thrown. The port stays open. */
     public DatagramPort(
@@ -80,56 +82,136 @@ public final class DatagramPort extends ChannelInboundHandlerAdapter
      *
      * @param onEachRead runs on that event loop for each datagram.
      */
-    public void open(
-        final EventLoop eventLoop, final String host, final int webSocketPort, final Runnable onEachRead,
-        final Consumer<String> warnings)
+    public synchronized void open(
+        final EventLoop reader, final String webSocketHost, final int webSocketPort, final Runnable onEachRead,
+        final Consumer<String> onWarning)
     {
         if (!settings.isEnabled)
         {
             return;
         }
+        eventLoop = reader;
         onRead = onEachRead;
+        warnings = onWarning;
+        final String host = settings.host.isEmpty() ? webSocketHost : settings.host;
         final int port = settings.port == 0 ? webSocketPort : settings.port;
-        final ChannelFuture bound = new Bootstrap().group(eventLoop).channel(NioDatagramChannel.class)
-            .option(ChannelOption.SO_RCVBUF, SOCKET_BYTES).option(ChannelOption.SO_SNDBUF, SOCKET_BYTES)
-            .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-            .option(ChannelOption.RECVBUF_ALLOCATOR, reads.maxMessagesPerRead(READS_MAX))
-            .handler(this).bind(host, port).awaitUninterruptibly();
-        if (!bound.isSuccess())
-        {
-            warn(warnings, "cannot bind the UDP port " + port + " of " + host + ": " + bound.cause().getMessage());
-            return;
-        }
-        lag.addTo(bound.channel().pipeline());
         try
         {
-            webTransport = new WebTransportServer(this, bound.channel());
+            first = DatagramChannel.open();
+            first.bind(new InetSocketAddress(host, port));
+        }
+        catch (final IOException | UnresolvedAddressException ex)
+        {
+            CloseHelper.quietClose(first);
+            warn("cannot bind the UDP port " + port + " of " + host + ": " + ex.getMessage());
+            return;
+        }
+        loadQuic();
+        final InetSocketAddress local = (InetSocketAddress)first.socket().getLocalSocketAddress();
+        new DatagramSocket(this, first, eventLoop);
+        bound = local;
+        addAddressesOfMachine();
+        if (settings.hasWebProxy && bound.getAddress().isLoopbackAddress())
+        {
+            warn("the UDP port is on " + host + ", and a proxy of HTTP does not carry datagrams; set session.udpHost" +
+                " to an address that players reach, and session.playerHost to its name");
+        }
+    }
+
+    private void loadQuic()
+    {
+        try
+        {
+            Quic.ensureAvailability();
+            certificates = new WebTransportCertificates(InstantSource.system());
         }
         catch (final LinkageError ex)
         {
-            warn(warnings, "browsers stay on WebSocket, because the native library of QUIC does not load: " + ex);
+            warn("browsers stay on WebSocket, because the native library of QUIC does not load: " + ex);
         }
-        channel = bound.channel();
     }
 
-    private static void warn(final Consumer<String> warnings, final String sentence)
+    private void addAddressesOfMachine()
+    {
+        Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(playerHost)).ifPresent(this::add);
+        try
+        {
+            NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)
+                .filter((it) -> !it.isLinkLocalAddress() && !it.isLoopbackAddress()).limit(ADDRESSES_MAX / 2)
+                .forEach(this::add);
+        }
+        catch (final IOException unknown)
+        {
+            // The connections of players show the addresses too.
+        }
+    }
+
+    /** The port is shared only during the bind, so that no other process can take its datagrams. */
+    private void add(final InetAddress address)
+    {
+        if (!bound.getAddress().isAnyLocalAddress() || addresses.size() == ADDRESSES_MAX || !addresses.add(address))
+        {
+            return;
+        }
+        DatagramChannel further = null;
+        try
+        {
+            further = DatagramChannel.open().setOption(StandardSocketOptions.SO_REUSEADDR, true);
+            first.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+            try
+            {
+                further.bind(new InetSocketAddress(address, bound.getPort()));
+            }
+            finally
+            {
+                first.setOption(StandardSocketOptions.SO_REUSEADDR, false);
+            }
+            new DatagramSocket(this, further.setOption(StandardSocketOptions.SO_REUSEADDR, false), eventLoop);
+        }
+        catch (final IOException unusable)
+        {
+            // The first socket serves this address.
+            CloseHelper.quietClose(further);
+        }
+    }
+
+    /** @param called the address of this machine to which the player is connected. It may be newer than the port. */
+    synchronized void onOffer(final InetAddress called)
+    {
+        add(called);
+        if (offers < UNTAKEN_OFFERS && ++offers == UNTAKEN_OFFERS && !playerHost.matches("localhost|127\\..*|::1"))
+        {
+            eventLoop.schedule(this::warnIfUnreached, UNTAKEN_S, TimeUnit.SECONDS);
+        }
+    }
+
+    private void warnIfUnreached()
+    {
+        if (counters.received.get() == 0)
+        {
+            warn("no datagram has followed " + UNTAKEN_OFFERS + " offers to players; open the UDP port " +
+                playerPort() + " of " + playerHost + " in the firewall, and forward it to this node");
+        }
+    }
+
+    private void warn(final String sentence)
     {
         warnings.accept(ErrorCode.DATAGRAMS_UNAVAILABLE.exception(sentence).getMessage());
     }
 
     boolean isOpen()
     {
-        return channel != null;
+        return bound != null;
     }
 
     int playerPort()
     {
-        return settings.playerPort != 0 ? settings.playerPort : ((InetSocketAddress)channel.localAddress()).getPort();
+        return settings.playerPort != 0 ? settings.playerPort : bound.getPort();
     }
 
     byte[] certificateHashes()
     {
-        return webTransport == null ? new byte[0] : webTransport.certificates.hashes();
+        return certificates == null ? new byte[0] : certificates.hashes();
     }
 
     /** Returns the event loop that an id names, whether it has that connection or not. */
@@ -138,71 +220,11 @@ public final class DatagramPort extends ChannelInboundHandlerAdapter
         return loops.get(ConnectionIds.loopOf(connectionId) % loops.size());
     }
 
-    /** Sends a datagram past the pipeline, or drops it if the socket is full. Any thread may call it. */
-    void send(final ByteBuffer datagram, final InetSocketAddress to)
+    void onReadComplete()
     {
-        counters.sent.increment();
-        try
-        {
-            if (lag.isEnabled())
-            {
-                channel.writeAndFlush(new DatagramPacket(Unpooled.copiedBuffer(datagram), to));
-            }
-            else if (((DatagramChannel)((AbstractNioChannel)channel).unsafe().ch()).send(datagram, to) == 0)
-            {
-                counters.shed.increment();
-            }
-        }
-        catch (final IOException ex)
-        {
-            counters.shed.increment(); // A firewall or a missing route. The connection takes over.
-        }
-    }
-
-    @Override
-    public void channelRead(final ChannelHandlerContext context, final Object message)
-    {
-        final DatagramPacket packet = (DatagramPacket)message;
-        final ByteBuf bytes = packet.content();
-        final int length = bytes.readableBytes();
-        onRead.run();
-        if (length > 0 && webTransport != null &&
-            WebTransportServer.isQuic(bytes.getByte(bytes.readerIndex()), length))
-        {
-            context.fireChannelRead(packet);
-            return;
-        }
-        try
-        {
-            if (length < UdpEnvelope.BYTES_MIN || length > UdpEnvelope.BYTES_MAX)
-            {
-                counters.malformed.increment();
-                return;
-            }
-            final long connectionId = bytes.getLongLE(bytes.readerIndex() + UdpEnvelope.CONNECTION_ID_OFFSET);
-            loopOf(connectionId).onDatagram(connectionId, bytes, packet.sender());
-        }
-        finally
-        {
-            packet.release();
-        }
-    }
-
-    @Override
-    public void channelReadComplete(final ChannelHandlerContext context)
-    {
-        context.fireChannelReadComplete();
-        reads.maxMessagesPerRead(
-            READS_MAX + READS_PER_PLAYER * (int)(counters.udpPlayers.get() + counters.webTransportPlayers.get()));
         for (int i = 0; i < loops.size(); i++)
         {
             loops.get(i).onReadComplete();
         }
-    }
-
-    @Override
-    public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
-    {
-        onError.onError(cause);
     }
 }

@@ -38,6 +38,8 @@ public final class PlayerDatagrams implements PathEnd
     private WebTransportSession session;
     private InetSocketAddress address;
     private InetSocketAddress candidate;
+    /** Replies leave from the address at which the newest datagram has arrived. */
+    private DatagramSocket socket;
     private long challenge;
     private boolean isChallenging;
     /** The gauge that counts this player, or null. */
@@ -98,7 +100,7 @@ public final class PlayerDatagrams implements PathEnd
         }
     }
 
-    void onUdp(final UnsafeBuffer datagram, final int length, final InetSocketAddress sender)
+    void onUdp(final UnsafeBuffer datagram, final int length, final InetSocketAddress sender, final DatagramSocket at)
     {
         envelope = envelope == null ? new UdpEnvelope(secret) : envelope;
         final int bodyBytes = envelope.open(UdpEnvelope.FROM_PLAYER, datagram, length);
@@ -106,9 +108,13 @@ public final class PlayerDatagrams implements PathEnd
         {
             loop.counters.forged.increment();
         }
-        else if (onBody(datagram, UdpEnvelope.BODY_OFFSET, bodyBytes) && !sender.equals(address))
+        else if (onBody(datagram, UdpEnvelope.BODY_OFFSET, bodyBytes))
         {
-            onNewAddress(sender, UdpEnvelope.challengeOf(datagram, bodyBytes));
+            socket = at;
+            if (!sender.equals(address))
+            {
+                onNewAddress(sender, UdpEnvelope.challengeOf(datagram, bodyBytes));
+            }
         }
     }
 
@@ -213,7 +219,7 @@ public final class PlayerDatagrams implements PathEnd
     {
         if (isChallenging)
         {
-            loop.transmit(envelope, body, length, challenge, candidate);
+            loop.transmit(envelope, body, length, challenge, candidate, socket);
         }
         else if (session != null)
         {
@@ -222,7 +228,7 @@ public final class PlayerDatagrams implements PathEnd
         }
         else if (address != null)
         {
-            loop.transmit(envelope, body, length, 0, address);
+            loop.transmit(envelope, body, length, 0, address, socket);
         }
     }
 

@@ -8,11 +8,9 @@ import io.netty.handler.codec.http3.DefaultHttp3SettingsFrame;
 import io.netty.handler.codec.http3.Http3;
 import io.netty.handler.codec.http3.Http3ServerConnectionHandler;
 import io.netty.handler.codec.http3.Http3Settings;
-import io.netty.handler.codec.quic.Quic;
 import io.netty.handler.codec.quic.QuicChannel;
 import org.agrona.concurrent.SystemNanoClock;
 
-import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
 /** QUIC and HTTP/3 on the UDP port. Each connection of QUIC carries the datagrams of one session, and no streams. */
@@ -30,15 +28,15 @@ final class WebTransportServer
     private static final int INITIAL = 0x80;
     private static final int INITIAL_BYTES_MIN = 1_200;
 
-    final WebTransportCertificates certificates;
-
-    /** Adds QUIC to the end of the port's pipeline. @throws LinkageError if this platform lacks the library. */
-    WebTransportServer(final DatagramPort port, final Channel socket)
+    private WebTransportServer()
     {
-        Quic.ensureAvailability();
-        certificates = new WebTransportCertificates(InstantSource.system());
+    }
+
+    /** Adds QUIC to the end of the pipeline of one of the port's sockets. */
+    static void addTo(final Channel socket, final DatagramPort port)
+    {
         socket.pipeline().addLast(Http3.newQuicServerCodecBuilder()
-            .sslEngineProvider((channel) -> certificates.context().newEngine(channel.alloc()))
+            .sslEngineProvider((channel) -> port.certificates.context().newEngine(channel.alloc()))
             .tokenHandler(new RetryTokens(SystemNanoClock.INSTANCE, port.counters))
             .grease(false)
             .activeMigration(true)

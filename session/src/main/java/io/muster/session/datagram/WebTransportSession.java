@@ -66,7 +66,7 @@ final class WebTransportSession extends SimpleChannelInboundHandler<ByteBuf>
 
     private void onRequest(final QuicStreamChannel stream, final Http3Headers headers)
     {
-        if (stream.streamId() == FIRST_STREAM && "webtransport".equals(String.valueOf(headers.protocol())))
+        if (stream.streamId() == FIRST_STREAM && String.valueOf(headers.protocol()).matches("webtransport(-h3)?"))
         {
             final Http3HeadersFrame reply = new DefaultHttp3HeadersFrame();
             reply.headers().status("200");
@@ -117,7 +117,7 @@ final class WebTransportSession extends SimpleChannelInboundHandler<ByteBuf>
         }
         else if (isAccepted)
         {
-            port.loopOf(connectionId).onDatagram(connectionId, datagram, null);
+            port.loopOf(connectionId).onDatagram(connectionId, datagram, null, null);
         }
         else
         {

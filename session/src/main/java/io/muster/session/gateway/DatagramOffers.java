@@ -8,6 +8,9 @@ import io.muster.session.datagram.DatagramLoop;
 import io.muster.session.datagram.PlayerConnection;
 import org.agrona.DirectBuffer;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+
 /** Offers datagrams to a connection when it first has a seat, and joins them to the connection's writer and filter. */
 record DatagramOffers(DatagramLoop loop, ConnectionWriter writer, FrameFilter filter)
 {
@@ -37,6 +40,13 @@ record DatagramOffers(DatagramLoop loop, ConnectionWriter writer, FrameFilter fi
         public long id()
         {
             return connection.id;
+        }
+
+        @Override
+        public InetAddress calledAddress()
+        {
+            return connection.channel.localAddress() instanceof InetSocketAddress local ?
+                local.getAddress() : InetAddress.getLoopbackAddress();
         }
 
         @Override

@@ -31,7 +31,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A player that writes its datagrams by hand. Its connection belongs to another event loop than the port. */
+/**
+ * A player that writes its datagrams by hand. Its connection belongs to another event loop than the port. The player
+ * calls a second address of the machine, and takes replies only from that address.
+ */
 class UdpPlayerTest
 {
     private static final long INSTANCE = 9;
@@ -39,7 +42,7 @@ class UdpPlayerTest
 
     @AutoClose
     private final SessionFixture node = new SessionFixture("session.datagrams", "true", "session.eventLoops", "2",
-        "session.udpPort", String.valueOf(freePort()));
+        "session.udpPort", String.valueOf(freePort()), "session.udpHost", "0.0.0.0", "session.playerHost", "127.0.0.2");
     @AutoClose
     private DatagramChannel wifi;
     @AutoClose
