@@ -338,6 +338,12 @@ public final class Server implements Node
     }
 
     @Override
+    public boolean outlastsPauses()
+    {
+        return plan.serverCount() == 1;
+    }
+
+    @Override
     public int closeLimitS()
     {
         return ServerPlan.STOP_S;

@@ -25,6 +25,7 @@ import io.muster.failover.fault.game.LoseGameNode;
 import io.muster.failover.fault.game.LoseServer;
 import io.muster.failover.fault.game.MoveInstances;
 import io.muster.failover.fault.game.PoisonInput;
+import io.muster.failover.fault.game.StallServer;
 import io.muster.failover.fault.game.SuspendGameNode;
 import io.muster.failover.fault.hostile.Churn;
 import io.muster.failover.fault.hostile.FrameFloods;
@@ -86,6 +87,8 @@ final class FaultCatalog
         LoseServer.killed(),
         LoseServer.withoutPower(),
         LoseServer.withFullDisk(),
+        StallServer.paused(),
+        StallServer.starved(),
         new ServerYear(),
         PoisonInput.loop(),
         PoisonInput.memory(),

@@ -158,6 +158,14 @@ class DrillIT
         assertNothingIsLost(drill("serve-year"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = { "serve-paused", "serve-starved" })
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void shouldKeepEveryPlayerOfAServerThatCannotRun(final String fault) throws Exception
+    {
+        assertNothingIsLost(runWithin(2 * END_S, fault, "--fault", fault));
+    }
+
     @Test
     void shouldLoseNothingWhenAFrontNodeIsKilled() throws Exception
     {
@@ -267,11 +275,16 @@ class DrillIT
 
     private JsonNode run(final String fault, final String... more) throws Exception
     {
+        return runWithin(END_S, fault, more);
+    }
+
+    private JsonNode runWithin(final int endS, final String fault, final String... more) throws Exception
+    {
         final Path json = folder.resolve(fault + ".json");
         final List<String> command = Muster.inOwnJvm(JvmCommandLine.QUICK_START);
         command.addAll(List.of("drill", "--minutes", "0", "--players", "12", "--json", json.toString()));
         command.addAll(List.of(more));
-        final MusterProcess drill = MusterProcess.start(folder, command).awaitEnd(END_S);
+        final MusterProcess drill = MusterProcess.start(folder, command).awaitEnd(endS);
         assertTrue(Files.exists(json), drill::text);
         final JsonNode row = new ObjectMapper().readTree(json.toFile());
         final String verdict = row.path("verdict").asText();

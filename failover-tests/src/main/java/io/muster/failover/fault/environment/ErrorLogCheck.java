@@ -33,6 +33,8 @@ public final class ErrorLogCheck
         "WARNING: Failed to find a usable hardware address .*",
         // The machine has a low limit of open files, which the few players of a drill do not reach.
         "muster: M0870 .*",
+        // The fault or other work on the machine has taken the processors from a lone server.
+        "muster: the server (did not run for \\d+ s|gets too little processor time); .*",
         // A replica repairs this by itself after any crash.
         "muster: M0144 .*",
         // An election interrupted a replica that was copying the log from this one.
