@@ -3,6 +3,7 @@ package io.muster.session;
 import io.aeron.Aeron;
 import io.muster.codecs.NodeKind;
 import io.muster.node.NodeResources;
+import io.muster.node.alert.AlertKind;
 import io.muster.node.alert.NodeAlerts;
 import io.muster.node.capture.Capture;
 import io.muster.node.capture.CaptureSettings;
@@ -141,6 +142,7 @@ public final class SessionNode implements Node
     {
         final Gateway gateway = resources.add(new Gateway(session.gateway, certificate, RunClock.INSTANCE,
             pace, counters, capture, onFailure, (bug) -> warn("closed one connection because of a bug: " + bug)));
+        alerts.watch(AlertKind.PROXY_UNLISTED, gateway::unlistedProxy);
         gateway.rings().inbound().onWritten(threads::wake);
         gateway.start(siteOrNull, SessionNode::warn);
         return gateway;

@@ -7,7 +7,9 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads the address of a player from the headers {@code X-Forwarded-For} or {@code Forwarded} (RFC 7239). Each proxy
@@ -56,6 +58,14 @@ public final class ForwardedHeader
             player = hop;
         }
         return player;
+    }
+
+    /** Returns the first address of each header in which proxies name players. A player may have invented them. */
+    static List<InetAddress> anyOf(final HttpHeaders headers)
+    {
+        return Stream.of(headers.get("X-Forwarded-For", "").split(",", 2)[0], headers.get("X-Real-IP", ""),
+            forOf(headers.get("Forwarded", "").split(",", 2)[0]))
+            .map((text) -> addressOf(text.trim())).filter(Objects::nonNull).toList();
     }
 
     /** Returns the value of the parameter {@code for}, or an empty text if there is not exactly one. */

@@ -3,6 +3,7 @@
  * trusted proxy.
  * <p>
  * Neither receives nor sends messages of the schema. {@link io.muster.session.address.ProxyHeaderHandler} belongs to
- * the event loop of its connection; the other classes are immutable.
+ * the event loop of its connection; all event loops share the
+ * {@link io.muster.session.address.UnlistedProxyWatch}; the other classes are immutable.
  */
 package io.muster.session.address;

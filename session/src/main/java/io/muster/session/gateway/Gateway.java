@@ -8,6 +8,7 @@ import io.muster.node.play.TickPace;
 import io.muster.node.status.Counters;
 import io.muster.node.time.RunClock;
 import io.muster.node.tls.CertificateWatcher;
+import io.muster.session.address.UnlistedProxyWatch;
 import io.muster.session.datagram.DatagramPort;
 import io.muster.session.frame.BatchClock;
 import io.muster.session.frame.FrameCapture;
@@ -71,6 +72,7 @@ public final class Gateway implements AutoCloseable
     private final List<GatheringIoHandler> readers = new ArrayList<>();
     private final DatagramPort datagrams;
     private final CertificateWatcher<SslContext> certificate;
+    private final UnlistedProxyWatch proxyWatch;
     private Channel tcp;
     private Channel webSocket;
 
@@ -97,6 +99,7 @@ public final class Gateway implements AutoCloseable
         this.settings = settings;
         gatewayCounters = new GatewayCounters(counters);
         this.certificate = certificate;
+        proxyWatch = new UnlistedProxyWatch(settings.proxies, settings.advertised.hasWebSocketUrl(), nanoClock);
         refusals = new RefusalCounters(counters);
         final InboundRing inbound = new InboundRing(settings.inboundRingBytes);
         final Overload overload = new Overload(settings.lateMaxNs > 0);
@@ -187,6 +190,12 @@ public final class Gateway implements AutoCloseable
         return refusals;
     }
 
+    /** Returns a sentence about a proxy whose players count as one address, or null. Any thread may call this. */
+    public String unlistedProxy()
+    {
+        return proxyWatch.finding();
+    }
+
     /** Refuses new connections; existing ones stay open. */
     public void closePorts()
     {
@@ -229,7 +238,7 @@ public final class Gateway implements AutoCloseable
             .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
                 new WriteBufferWaterMark(1, 1)) // The pipeline is notified when the socket has accepted all data.
-            .childHandler(new GatewayChannelInitializer(loops, settings, framing, certificate, siteOrNull))
+            .childHandler(new GatewayChannelInitializer(loops, settings, framing, certificate, siteOrNull, proxyWatch))
             .bind(host, port)
             .awaitUninterruptibly();
         if (!bound.isSuccess())

@@ -4,6 +4,7 @@ import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.address.ForwardedHeader;
 import io.muster.session.address.ProxyHeaderHandler;
 import io.muster.session.address.TrustedProxies.WebSocketForm;
+import io.muster.session.address.UnlistedProxyWatch;
 import io.muster.session.tls.HandshakeQueue;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -16,6 +17,7 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslContext;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 
@@ -39,14 +41,17 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
     private final CertificateWatcher<SslContext> certificate;
     private final ForwardedHeader forwardedHeader;
     private final WebSite siteOrNull;
+    private final UnlistedProxyWatch proxyWatch;
 
     GatewayChannelInitializer(
         final List<GatewayEventLoop> loops,
         final GatewaySettings settings,
         final Framing framing,
         final CertificateWatcher<SslContext> certificate,
-        final WebSite siteOrNull)
+        final WebSite siteOrNull,
+        final UnlistedProxyWatch proxyWatch)
     {
+        this.proxyWatch = proxyWatch;
         this.siteOrNull = siteOrNull;
         this.loops = loops;
         this.settings = settings;
@@ -70,7 +75,7 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
         }
         final ChannelPipeline pipeline = channel.pipeline();
         settings.lag.addTo(pipeline);
-        pipeline.addLast(new ReadMeter(loop, connection));
+        pipeline.addLast(new ReadMeter(loop, connection), proxyWatch.ofBytes(remote.getAddress()));
         if (isProxied && hasProxyHeader())
         {
             pipeline.addLast(new HAProxyMessageDecoder(PROXY_EXTENSIONS_BYTES_MAX));
@@ -85,16 +90,21 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
         switch (framing)
         {
             case TCP -> pipeline.addLast(new TcpMessageHandler(loop, connection, settings.frameBytesMax));
-            case WEB_SOCKET -> addWebSocket(pipeline, loop, connection);
+            case WEB_SOCKET -> addWebSocket(pipeline, loop, connection, remote.getAddress());
             default -> throw new IllegalStateException("no such framing: " + framing);
         }
     }
 
-    private void addWebSocket(final ChannelPipeline pipeline, final GatewayEventLoop loop, final Connection connection)
+    private void addWebSocket(
+        final ChannelPipeline pipeline,
+        final GatewayEventLoop loop,
+        final Connection connection,
+        final InetAddress peer)
     {
         pipeline.addLast(
             new HttpServerCodec(HTTP_LINE_BYTES_MAX, HTTP_HEADER_BYTES_MAX, HTTP_BODY_BYTES_MAX),
-            new HttpObjectAggregator(HTTP_BODY_BYTES_MAX));
+            new HttpObjectAggregator(HTTP_BODY_BYTES_MAX),
+            proxyWatch.ofRequests(peer));
         if (siteOrNull != null)
         {
             pipeline.addLast(new WebRequestHandler(loop, connection, siteOrNull, forwardedHeader));
