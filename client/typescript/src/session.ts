@@ -12,6 +12,10 @@ import { Seat } from './seat.js';
 
 /** The first login gives up after so many attempts for each address. Later ones never do. */
 const FIRST_ATTEMPTS = 4;
+
+/** A server may be starting, also behind a proxy. So for this time, an attempt that ends in these ways is free. */
+const START_MS = 20_000;
+const AWAY = /^(NONE|CONNECTION_FAILED|MASTER_UNAVAILABLE|NODE_STOPPING)$/;
 const POLL_MS = 100;
 const SECOND_MS = 1_000;
 const LOGOUT_MS = 10_000;
@@ -51,6 +55,8 @@ export class Session extends Emitter<SessionEvents> {
     readonly #requests = new Requests((name, values) => this.#transmit(name, values));
     readonly #calls = new Calls((name, values) => this.#transmit(name, values));
     readonly #timer: ReturnType<typeof setInterval>;
+    readonly #startedMs = performance.now();
+    #freeAttempts = 0;
     #lastWrite = 0;
     /** A hidden tab runs its timers less often, so seconds are counted by the clock. */
     #secondMs = performance.now() + SECOND_MS;
@@ -351,9 +357,13 @@ export class Session extends Emitter<SessionEvents> {
         }
         this.#isBanned = code === 'ACCOUNT_BANNED' && this.login.hasToken;
         const isFirst = this.userId === '0' && !this.isReturn;
-        const isRefusedKey = code === 'KICKED' && isFirst && connection.failures === 0;
+        if (AWAY.test(code) && performance.now() < this.#startedMs + START_MS) {
+            this.#freeAttempts++;
+        }
+        const failures = connection.failures - this.#freeAttempts;
+        const isRefusedKey = code === 'KICKED' && isFirst && failures === 0;
         if (hasClass(code, ENDS_SESSION) && !isRefusedKey && !this.#isBanned || this.#logout && !this.login.hasKey ||
-            isFirst && connection.failures >= FIRST_ATTEMPTS * connection.nodes.length) {
+            isFirst && failures >= FIRST_ATTEMPTS * connection.nodes.length) {
             // The logout has deleted the user, and its confirmation was lost with the connection.
             const isLoggedOut = this.#logout && code === 'USER_UNKNOWN';
             this.end(isLoggedOut ? 'LOGGED_OUT' : code === 'NONE' ? 'CONNECTION_FAILED' : code, sentence);

@@ -36,6 +36,16 @@ test('a client returns to the address of the application when all listed nodes a
     equal(tried.at(-1), 'ws://balancer/');
 });
 
+test('a first login gives up four attempts after the time in which a server may start', async t => {
+    const tried = [];
+    t.mock.method(performance, 'now', () => tried.length < 2 ? 0 : 20_000);
+    const WebSocket = socketsOf(new Set(), tried);
+
+    const refusal = await connect('ws://play/', { auth: { visitor: 'ada' }, WebSocket }).catch(it => it);
+
+    deepEqual([refusal.code, tried.length], ['CONNECTION_FAILED', 6]);
+});
+
 test('a request that waits keeps its lists and bytes', async t => {
     const sent = new Map();
     const WebSocket = socketsOf(new Set(['ws://play/']), [], frame => sent.set(decode(frame).message, decode(frame)));

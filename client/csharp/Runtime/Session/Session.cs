@@ -11,6 +11,9 @@ namespace Muster
     {
         /// <summary>The first login gives up after so many attempts for each address. Later ones never do.</summary>
         private const int FirstAttempts = 4;
+
+        /// <summary>A server may be starting, so for this time an attempt that finds it away is free.</summary>
+        private const double StartMs = 20_000;
         private const double RepeatMs = 100;
         private const int RepeatsPerSecond = 10;
         private const double LogoutMs = 10_000;
@@ -18,6 +21,8 @@ namespace Muster
         /// <summary>Keeps the writes of this client apart from those of other clients.</summary>
         private readonly long _writer = Login.RandomId();
         private readonly Requests _requests;
+        private readonly double _startedMs = Loop.NowMs;
+        private int _freeAttempts;
         private long _lastWrite;
         private double _repeatMs;
         private long _repeats;
@@ -223,10 +228,14 @@ namespace Muster
                 return;
             }
             _isBanned = code == RefusalCode.AccountBanned && Login.HasToken;
-            bool isRefusedKey = code == RefusalCode.Kicked && UserId == 0 && Connection.Failures == 0;
+            bool isAway = code is RefusalCode.None or RefusalCode.ConnectionFailed or RefusalCode.MasterUnavailable or
+                RefusalCode.NodeStopping;
+            _freeAttempts += isAway && Loop.NowMs < _startedMs + StartMs ? 1 : 0;
+            int failures = Connection.Failures - _freeAttempts;
+            bool isRefusedKey = code == RefusalCode.Kicked && UserId == 0 && failures == 0;
             if (RefusalClass.EndsSession(code) && !isRefusedKey && !_isBanned ||
                 _logoutUntilMs != null && !Login.HasKey ||
-                UserId == 0 && Connection.Failures >= FirstAttempts * Connection.Nodes.Count)
+                UserId == 0 && failures >= FirstAttempts * Connection.Nodes.Count)
             {
                 // The logout has deleted the user, and its confirmation was lost with the connection.
                 code = _logoutUntilMs != null && code == RefusalCode.UserUnknown ? RefusalCode.LoggedOut : code;
