@@ -13,6 +13,7 @@ import io.muster.game.runner.ConfigFiles;
 import io.muster.game.runner.GameLogs;
 import io.muster.game.typed.TypedGameType;
 import io.muster.game.typed.wire.GameShape;
+import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.thread.DaemonThreads;
@@ -36,7 +37,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -61,13 +61,18 @@ public final class Release
         final ExecutorService thread = DaemonThreads.scheduled("release");
         try
         {
-            name = CompletableFuture.supplyAsync(() -> GameLogs.muted(this::load), thread)
-                .orTimeout(LOAD_S, TimeUnit.SECONDS).join();
+            final CompletableFuture<String> loaded =
+                CompletableFuture.supplyAsync(() -> GameLogs.muted(this::load), thread);
+            if (!Await.within(TimeUnit.SECONDS.toMillis(LOAD_S), loaded::isDone))
+            {
+                throw ErrorCode.GAME_JAR_UNUSABLE.exception(
+                    "the classes of the games do not load within " + LOAD_S + " s");
+            }
+            name = loaded.join();
         }
         catch (final CompletionException ex)
         {
-            throw !(ex.getCause() instanceof TimeoutException) ? CodedException.of(ex.getCause()) :
-                ErrorCode.GAME_JAR_UNUSABLE.exception("the classes of the games do not load within " + LOAD_S + " s");
+            throw CodedException.of(ex.getCause());
         }
         finally
         {
