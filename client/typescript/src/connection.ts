@@ -91,8 +91,13 @@ export class Connection {
 
     /** Sends a message of the login, which does not wait for Welcome. */
     enter(frame: Uint8Array): void {
-        if (this.#socket?.readyState === this.#Socket.OPEN) {
-            this.#socket.send(frame);
+        this.#write(this.#socket, frame);
+    }
+
+    /** A socket may close long before its event, and a browser reports each later write as an error. */
+    #write(socket: WebSocket | undefined, frame: Uint8Array): void {
+        if (socket?.readyState === this.#Socket.OPEN) {
+            socket.send(frame);
         }
     }
 
@@ -108,7 +113,7 @@ export class Connection {
                 this.enter(frame);
             }
             if (name === 'Input' && this.#nearer?.isResumed) {
-                this.#nearer.socket.send(frame);
+                this.#write(this.#nearer.socket, frame);
             }
         }
     }
@@ -189,7 +194,7 @@ export class Connection {
             onopen: async () => {
                 const frame = await this.#listener.resumeFrame();
                 if (this.#nearer?.socket === socket) {
-                    socket.send(frame);
+                    this.#write(socket, frame);
                     this.#nearer.isResumed = this.#isUnsure = true;
                     this.#limitMove(WELCOME_MS); // Giving up now would cost the first connection too.
                 }

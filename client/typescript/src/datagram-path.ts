@@ -38,6 +38,7 @@ export class DatagramPath {
     isConnectionDead = false;
 
     readonly #end: PathEnd;
+    readonly #bodyBytesMax: number;
     /** The latest messages. The first has the number after #base. */
     #unacked: Uint8Array[] = [];
     #base = 0;
@@ -68,8 +69,10 @@ export class DatagramPath {
     #probeIntervalMs = PROBE_MIN_MS;
     #ackMs = Infinity;
 
-    constructor(end: PathEnd) {
+    /** A browser silently drops a datagram above its own limit, which is 1,024 bytes in Firefox. */
+    constructor(end: PathEnd, datagramBytesMax = BODY_BYTES_MAX) {
         this.#end = end;
+        this.#bodyBytesMax = Math.min(BODY_BYTES_MAX, datagramBytesMax);
         end.write(encode('PlayerNumbering', { nextSeq: 1 }));
     }
 
@@ -90,7 +93,7 @@ export class DatagramPath {
     send(frame: Uint8Array, isPlay: boolean): void {
         this.#progressMs = this.#acked === this.#last ? performance.now() : this.#progressMs;
         this.#unacked.push(frame);
-        const isQueued = this.isUp && HEADER_BYTES + bytesOf([frame]) <= BODY_BYTES_MAX &&
+        const isQueued = this.isUp && HEADER_BYTES + bytesOf([frame]) <= this.#bodyBytesMax &&
             bytesOf(this.#unacked) <= UNACKED_BYTES_MAX;
         if (!isQueued || !isPlay || this.#acked < this.#base) {
             this.#secure();
@@ -212,7 +215,7 @@ export class DatagramPath {
             (mayRepeat ? bytesOf(this.#unacked.slice(0, repeated)) / REPEATED_BYTES_PER_MS : 0);
         for (let from = mayRepeat ? 0 : repeated, to = from; from < this.#unacked.length; from = to) {
             while (to < this.#unacked.length &&
-                HEADER_BYTES + bytesOf(this.#unacked.slice(from, to + 1)) <= BODY_BYTES_MAX) {
+                HEADER_BYTES + bytesOf(this.#unacked.slice(from, to + 1)) <= this.#bodyBytesMax) {
                 to++;
             }
             this.#transmit(this.#base + from + 1, this.#unacked.slice(from, to));

@@ -69,7 +69,8 @@ export class WebTransportLink {
         this.#writer = (datagrams.createWritable?.() ?? datagrams.writable).getWriter();
         this.#transmit();
         if (!this.path && !this.#isClosed) {
-            this.path = new DatagramPath({ ...this.#end, transmit: body => this.#transmit(body) });
+            this.path = new DatagramPath(
+                { ...this.#end, transmit: body => this.#transmit(body) }, datagrams.maxDatagramSize);
             this.#timer = setInterval(() => this.path?.poll(), POLL_MS);
         }
         // Timers are slow in a hidden tab, so each datagram polls too.
