@@ -442,6 +442,8 @@ public enum ErrorCode
     CERTIFICATE_NOT_ISSUED(1210, ErrorCode.SYSTEM,
         "a server cannot get or renew the certificate of its domain; it continues and retries",
         "docs/operating/certificates.md lists the causes, and says how to retry at once"),
+    SERVER_ALERT_UNSENT(1220, ErrorCode.SYSTEM, "an alert has not reached its receiver; the server retries",
+        "check server.alertWebhook, or server.alertMail and mail.url"),
     VERSION_INVALID(1300, ErrorCode.REQUEST, "a file of the version is not valid; nothing was changed", ""),
     VERSION_TOO_LARGE(1301, ErrorCode.REQUEST, "the version or a part of it is beyond its limit; nothing was changed",
         "serve large media from a web server"),

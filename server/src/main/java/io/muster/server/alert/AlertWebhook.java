@@ -1,0 +1,94 @@
+package io.muster.server.alert;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.status.HttpCaller;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+import static io.muster.node.text.PlainJson.JSON;
+
+/**
+ * Posts one JSON object that the common receivers understand, since each ignores the fields of the others. The address
+ * is a secret, and appears in no message.
+ */
+final class AlertWebhook implements AlertChannel
+{
+    private static final HttpCaller HTTP = HttpCaller.of(10_000).withReplyBytesMax(1 << 20);
+    private static final int DISCORD_SUPPRESS_EMBEDS = 4;
+
+    private final String url;
+    /** The headers but the first make ntfy show two fields instead of the whole object. */
+    private final Map<String, String> headers = new HashMap<>(Map.of(
+        "Content-Type", "application/json", "X-Template", "yes", "X-Title", "{{.title}}", "X-Message", "{{.message}}"));
+
+    private AlertWebhook(final URI address)
+    {
+        url = address.toASCIIString();
+        if (address.getUserInfo() != null)
+        {
+            headers.put("Authorization",
+                "Basic " + Base64.getEncoder().encodeToString(address.getUserInfo().getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    /** Returns empty for a text that is no URL of HTTP or HTTPS. */
+    static Optional<AlertChannel> of(final String text)
+    {
+        try
+        {
+            return Optional.of(new URI(text)).filter((address) -> text.matches("https?://[^/?#]+.*") &&
+                address.getPort() <= Character.MAX_VALUE).map(AlertWebhook::new);
+        }
+        catch (final URISyntaxException withTheSecret)
+        {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void send(final Notification notification) throws IOException
+    {
+        final int status;
+        try
+        {
+            status = HTTP.send(url, headers, JSON.writeValueAsBytes(bodyOf(notification))).status();
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            // The message of the exception may contain the address.
+            throw new IOException("no reply: " + ex.getClass().getSimpleName());
+        }
+        if (status / 100 != 2)
+        {
+            throw new IOException("the reply has the status " + status);
+        }
+    }
+
+    /** Slack and Mattermost read {@code text}, Discord reads {@code content}, and ntfy and Gotify the plain fields. */
+    static ObjectNode bodyOf(final Notification notification)
+    {
+        // A space without a width keeps a name from being a mention, also for receivers that have no flag for that.
+        final String chat = (notification.title() + "\n" + notification.body()).replace("@", "@\u200b");
+        final ObjectNode body = JSON.createObjectNode()
+            .put("alert", notification.name())
+            .put("state", notification.hasEnded() ? "resolved" : "firing")
+            .put("isCritical", notification.isCritical())
+            .put("server", notification.server())
+            .put("title", notification.title())
+            .put("message", notification.body())
+            .put("text", chat.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"))
+            .put("mrkdwn", false)
+            .put("unfurl_links", false)
+            .put("content", chat.replaceAll("[\\\\*_~`|\\[\\]<>]", "\\\\$0"))
+            .put("flags", DISCORD_SUPPRESS_EMBEDS);
+        body.putObject("allowed_mentions").putArray("parse");
+        return body;
+    }
+}
