@@ -30,6 +30,8 @@ import io.muster.operations.local.ServerPlan;
 import io.muster.operations.progress.WaitNotice;
 import io.muster.server.acme.AcmeSettings;
 import io.muster.server.acme.DomainCertificate;
+import io.muster.server.alert.AlertSender;
+import io.muster.server.alert.AlertSettings;
 import io.muster.server.disk.BudgetSettings;
 import io.muster.server.page.PublicSite;
 import io.muster.server.page.VersionPages;
@@ -79,6 +81,7 @@ public final class Server implements Node
     private final AdminNode admin;
     private final PublicSite site;
     private final BackupSchedule backups;
+    private final AlertSender notifications;
     private final ServerDirectory directory;
     private final Optional<DomainCertificate> certificate;
 
@@ -111,6 +114,8 @@ public final class Server implements Node
         admin = new AdminNode(adminSettings, options.auditOut(), alerts);
         backups = new BackupSchedule(settings.ofServer(), plan, Path.of(admin.backupDir()), budgetSettings(), alerts,
             options.launcher());
+        notifications = new AlertSender(new AlertSettings(settings.ofServer(), () -> settings.of(ProcessKind.WORLD)),
+            plan.data().resolve("alerts.json"), alerts, Settings::printWarning);
         directory = new ServerDirectory(plan);
         given.require(session.gatewaySettings().webSocketPort != 0 && admin.port() != 0,
             "commands must find a server, so session.webSocketPort and admin.port cannot be 0");
@@ -153,6 +158,8 @@ public final class Server implements Node
         certificate.map(resources::add).ifPresent(DomainCertificate::start);
         startNodes();
         startGameNode(jars, Map.of(), false);
+        notifications.start(url().replaceAll("^\\w+://|/$", ""), plan.node(ProcessKind.MASTER).name(),
+            () -> hasStarted ? admin.state() : null);
         return description();
     }
 
@@ -354,6 +361,6 @@ public final class Server implements Node
     public synchronized void close()
     {
         isClosed = true;
-        CloseHelper.closeAll(served, game, resources);
+        CloseHelper.closeAll(notifications, served, game, resources);
     }
 }
