@@ -2,10 +2,12 @@ package io.muster.server;
 
 import io.muster.codecs.Keyword;
 import io.muster.game.runner.ServiceSet;
+import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.thread.DaemonThreads;
+import io.muster.node.time.RunClock;
 import io.muster.node.version.PageIndex;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
@@ -42,6 +44,9 @@ import java.util.stream.Stream;
 final class ServedProject implements AutoCloseable
 {
     private static final long LOOK_MS = 500;
+    private static final long HARMFUL_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
+    /** Of a deployment that fails during pauses. */
+    private static final int ATTEMPTS_MAX = 3;
     private static final String PAGE_IN_PLACE = "the page is served from its folder, and is no part of the version: ";
 
     private final ScheduledExecutorService watcher = DaemonThreads.scheduled("project");
@@ -213,6 +218,12 @@ final class ServedProject implements AutoCloseable
     /** After a refusal the server goes on with its current version, or with the jar of the project. */
     private void release(final Cluster cluster, final Path history)
     {
+        release(cluster, history, ATTEMPTS_MAX);
+    }
+
+    private void release(final Cluster cluster, final Path history, final int attemptsLeft)
+    {
+        final long pausedNs = RunClock.INSTANCE.pausedNs();
         try
         {
             sendPage(cluster);
@@ -228,6 +239,13 @@ final class ServedProject implements AutoCloseable
         }
         catch (final IOException | CodedException ex)
         {
+            // The timeouts of sockets count a pause of the server. The clock needs a moment to report the pause.
+            Await.delay(LOOK_MS);
+            if (attemptsLeft > 1 && RunClock.INSTANCE.pausedNs() - pausedNs >= HARMFUL_PAUSE_NS)
+            {
+                release(cluster, history, attemptsLeft - 1);
+                return;
+            }
             warnOfRefusal(ex.getMessage());
         }
     }
