@@ -81,13 +81,13 @@ class LargePageIT
         writeMedia("music.ogg", 20 << 20, "end 2");
         expect("It would delete from the page: main-1.js.", operator.run("deploy --dry-run release"));
 
-        expect("Sent 2 of the 3 files of the page, 20 MiB.",
-            operator.execute(operator.remote("deploy release --share 10%")).err());
-        assertEquals(404, get("/music.ogg").status());
+        final Operator.CommandOutput trial = operator.execute(operator.remote("deploy release --share 10%"));
+        expect("Sent 2 of the 3 files of the page, 20 MiB.", trial.err());
+        assertEquals("end 2", endOf("/versions/" + StudioProject.versionIn(trial.out()) + "/music.ogg"));
         expect("is current", operator.run("deploy release"));
-        awaitPage("second page");
+        Await.until(Operator.COMMAND_S, server::log, () -> get("/main-1.js").text().equals("first script"));
+        assertEquals("second page", get("/").text());
         assertEquals("end 2", endOf("/music.ogg"));
-        assertEquals("first script", get("/main-1.js").text());
         assertEquals("end 1", endOf("/versions/" + first + "/film.mp4"));
         expect("is current already", operator.runRemote("deploy release --no-page"));
 
