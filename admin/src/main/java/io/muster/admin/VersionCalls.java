@@ -3,6 +3,7 @@ package io.muster.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.recorded.Recordings;
+import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.version.PagePart;
@@ -18,6 +19,7 @@ import io.vertx.core.file.OpenOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Function;
@@ -92,7 +94,8 @@ final class VersionCalls
 
     private static <T> Future<T> withScratch(final Vertx vertx, final Function<String, Future<T>> task)
     {
-        return vertx.fileSystem().createTempFile("muster-version-", ".jar")
+        return vertx.executeBlocking(() ->
+            File.createTempFile("muster-version-", ".jar", ScratchDirectory.ofThisProcess().toFile()).getPath(), false)
             .compose((file) -> task.apply(file).eventually(() -> vertx.fileSystem().delete(file)));
     }
 

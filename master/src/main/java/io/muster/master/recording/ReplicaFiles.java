@@ -15,6 +15,7 @@ import io.muster.codecs.SnapshotEndDecoder;
 import io.muster.master.engine.Engine;
 import io.muster.master.recording.ValidSnapshots.SnapshotPair;
 import io.muster.node.disk.BlockGzip;
+import io.muster.node.disk.ScratchDirectory;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.IoUtil;
@@ -135,7 +136,7 @@ public final class ReplicaFiles
     /** Reads a copy, because Aeron always opens this file for writing. */
     private static ValidSnapshots readCopy(final File recordingLog) throws IOException
     {
-        final Path copy = Files.createTempDirectory("muster-recording-log");
+        final Path copy = Files.createTempDirectory(ScratchDirectory.ofThisProcess(), "muster-recording-log");
         try
         {
             Files.write(copy.resolve(recordingLog.getName()), Files.readAllBytes(recordingLog.toPath()));
