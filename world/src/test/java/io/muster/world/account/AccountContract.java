@@ -440,6 +440,19 @@ abstract class AccountContract
     }
 
     @Test
+    void shouldNotUseUpTheLimitOfANetworkWhenTheClockIsSetBack()
+    {
+        node = world.start("networkAccountsMax", "2");
+        world.network = HOME;
+        expect(NONE, world.device("phone", ""));
+
+        world.nowMs.addAndGet(-TimeUnit.HOURS.toMillis(1));
+
+        expect(NONE, world.device("tablet", ""));
+        expect(ACCOUNTS_TOO_MANY, world.device("laptop", ""));
+    }
+
+    @Test
     void shouldTellOnlyTheOwnerTheReasonAndTheEndOfABan()
     {
         final Answer ada = expect(NONE, world.signUp("Ada"));
