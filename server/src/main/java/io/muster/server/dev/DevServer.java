@@ -16,6 +16,7 @@ import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
 import io.muster.server.Server;
 import io.muster.server.ServerOptions;
+import io.muster.server.acme.AcmeSettings;
 import io.muster.server.project.ClientLanguage;
 import io.muster.server.project.PageTools;
 import io.muster.server.project.Project;
@@ -63,6 +64,7 @@ public final class DevServer implements Node
 
     public DevServer(final Settings settings, final ServerOptions options, final Clients clients)
     {
+        settings.rejectGiven(AcmeSettings.DOMAIN, "dev gets no certificate; give the domain only to serve");
         server = new Server(settings, options);
         project = options.project();
         this.clients = clients;
