@@ -17,8 +17,12 @@ declare const MUSTER_URL: string;
 const RETRY_MS = 2_000;
 const RELOAD_PAUSE_MS = 10_000;
 
-/** The server has the page of each version below /versions/. Such a page only finishes a run of its version. */
-const isOldPage = location.pathname.startsWith('/versions/');
+/** The folder of this page, also at a deep link: the script is in js/. A proxy may put the server below a path. */
+const home = new URL('..', import.meta.url).pathname;
+const root = home.replace(/versions\/[0-9a-z]{12}\/$/, '');
+
+/** The server has the page of each version below versions/. Such a page only finishes a run of its version. */
+const isOldPage = home !== root;
 let isOutdated = isOldPage;
 let stopView: (() => void) | undefined;
 
@@ -69,17 +73,17 @@ function loadCurrentPage(client: Client): void {
     } else if (isOutdated && client.game !== dungeon.name) {
         isOutdated = false;
         sessionStorage.setItem('reloadedMs', String(Date.now()));
-        location.replace(isOldPage ? '/' : location.pathname);
+        location.replace(isOldPage ? root : location.pathname);
     }
 }
 
 /** After a reload this page may be too new for the seat. A run continues on the page of its version. */
 async function onOutdated(client: Client, { game, version, isOfSeat }: Outdated): Promise<void> {
-    const page = `/versions/${version}/`;
+    const page = `${root}versions/${version}/`;
     if (!isOfSeat) {
         isOutdated = true;
         loadCurrentPage(client);
-    } else if (game === dungeon.name && !MUSTER_URL && location.pathname !== page && (await fetch(page)).ok) {
+    } else if (game === dungeon.name && !MUSTER_URL && home !== page && (await fetch(page)).ok) {
         location.replace(page);
     } else {
         await (await client.room(game))?.leave();
@@ -91,8 +95,8 @@ async function onOutdated(client: Client, { game, version, isOfSeat }: Outdated)
 async function logIn(storageKey: string, auth: Auth): Promise<void> {
     element('login').hidden = true;
     // A page that is built without MUSTER_URL connects to the server that has served it.
-    const url = MUSTER_URL || location.origin.replace('http', 'ws');
-    follow(await connect(url, { auth, storage: localStorage, storageKey }));
+    const url = MUSTER_URL || location.origin.replace('http', 'ws') + root;
+    follow(await connect(url, { auth, storage: localStorage, storageKey: root.slice(1) + storageKey }));
     sessionStorage.setItem('login', JSON.stringify([storageKey, 'guest' in auth ? auth : { stored: true }]));
 }
 

@@ -74,6 +74,8 @@ class DeployIT
         operator.run("deploy counter");
         Await.until(Operator.COMMAND_S, server::log, () -> page("/").equals("second page"));
         assertEquals("first page", page("/versions/" + first + "/"));
+        project.write("web/public/.well-known/acme-challenge/token", "proof");
+        assertEquals("proof", page("/.well-known/acme-challenge/token"));
         operator.run("backup run --to backups");
         server.down();
 
