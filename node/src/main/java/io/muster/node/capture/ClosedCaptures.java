@@ -3,6 +3,7 @@ package io.muster.node.capture;
 import io.muster.node.version.VersionFile;
 
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -18,8 +19,7 @@ public final class ClosedCaptures
     /** Returns the files, oldest first. @param isCapturing true if a node may still write the newest file. */
     public static List<Path> in(final Path dir, final boolean isCapturing)
     {
-        final List<Path> all = Stream.of(Objects.requireNonNullElse(dir.toFile().listFiles(), new File[0]))
-            .filter((file) -> file.getName().matches(".*\\.cq4(\\.zip)?")).map(File::toPath).sorted().toList();
+        final List<Path> all = Files.isDirectory(dir) ? CaptureFileReader.list(dir) : List.of();
         return isCapturing && !all.isEmpty() ? all.subList(0, all.size() - 1) : all;
     }
 
@@ -27,7 +27,7 @@ public final class ClosedCaptures
     public static void delete(final Path file)
     {
         final long unusedMs = file.toFile().lastModified() - 2 * CaptureSettings.VERSION_MARK_MS;
-        if (file.toFile().delete())
+        if (CaptureRetention.delete(file.toFile()))
         {
             final File[] versions = file.resolveSibling(VersionFile.FOLDER).toFile().listFiles();
             Stream.of(Objects.requireNonNullElse(versions, new File[0]))

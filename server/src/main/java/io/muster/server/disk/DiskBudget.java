@@ -3,13 +3,11 @@ package io.muster.server.disk;
 import io.muster.node.alert.AlertKind;
 import io.muster.node.alert.NodeAlerts;
 import io.muster.node.disk.DurableFiles;
-import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.thread.DaemonThreads;
 import io.muster.replay.backup.StoreFiles;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -129,17 +127,18 @@ public final class DiskBudget implements AutoCloseable
         });
     }
 
+    /** An exception would end all later checks, or keep the server from starting. */
     private void attempt(final Runnable work)
     {
         try
         {
             work.run();
         }
-        catch (final CodedException | UncheckedIOException ex)
+        catch (final RuntimeException ex)
         {
-            if (!ex.getMessage().equals(failure))
+            if (!ex.toString().equals(failure))
             {
-                failure = ex.getMessage();
+                failure = ex.toString();
                 log.accept(ErrorCode.FILE_UNWRITABLE.exception("the budget of the disk: " + failure).report());
             }
         }

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 public final class ServerYear implements StoreFault
 {
     private static final int TURNOVERS = 10;
-    private static final int STORE_BYTES = 12 << 20;
+    private static final int STORE_BYTES = 16 << 20;
     private static final byte[] FILE = new byte[4 << 20];
     private static final long CAPTURE_FLOOR_BYTES = 268L << 20;
     private static final long CROWDED_BYTES = 150L << 20;
@@ -102,7 +102,7 @@ public final class ServerYear implements StoreFault
     @Override
     public void prepare(final ClusterPlan plan)
     {
-        plan.with(ProcessKind.MASTER, "server.backupInterval", "10s").with(ProcessKind.GAME, "capture.roll", "1m");
+        plan.with(ProcessKind.MASTER, "server.backupInterval", "20s").with(ProcessKind.GAME, "capture.roll", "1m");
     }
 
     @Override
@@ -166,8 +166,7 @@ public final class ServerYear implements StoreFault
             require(cluster.counter(game, "capture_suspended") == 0, "the capture was suspended");
             hasDropped |= hasAlert(cluster, master, "MusterBackupsDropped");
             countBackups(data);
-            // Players capture next to nothing in the seconds of a backup.
-            while (data.toFile().getUsableSpace() > CAPTURE_FLOOR_BYTES && server.children().findAny().isEmpty())
+            while (data.toFile().getUsableSpace() > CAPTURE_FLOOR_BYTES && !isBeginningBackup(server, data))
             {
                 captured = captured.plusMinutes(1);
                 Files.write(data.resolve(game.name()).resolve(NAME.format(captured) + ".cq4.zip"), FILE);
@@ -176,6 +175,13 @@ public final class ServerYear implements StoreFault
             Await.delay(PAUSE_MS);
         }
         require(textOf(cluster, master, "fact_disk").matches(".* \\d+ days?.*"), "the status has no days");
+    }
+
+    /** Real players would not fill the room of a backup in the seconds until its process has checked that room. */
+    private static boolean isBeginningBackup(final ProcessHandle server, final Path data)
+    {
+        return new BackupFolder(data.resolve("backups")).partials().isEmpty() &&
+            server.children().findAny().isPresent();
     }
 
     private void countBackups(final Path data) throws IOException
