@@ -1,9 +1,8 @@
-package io.muster.failover.fault.disk;
+package io.muster.failover.fault.game;
 
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
-import io.muster.failover.fault.game.LoseServer;
 import io.muster.failover.fault.store.StoreFault;
 import io.muster.node.Await;
 import io.muster.operations.local.ClusterPlan;
