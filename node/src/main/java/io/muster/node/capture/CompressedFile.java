@@ -1,13 +1,14 @@
 package io.muster.node.capture;
 
-import java.io.BufferedOutputStream;
-import java.io.FileOutputStream;
+import io.muster.node.disk.DurableFiles;
+
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.ZipEntry;
@@ -52,29 +53,21 @@ final class CompressedFile implements AutoCloseable
     /** Replaces a closed file by its compressed form, with the same time. A failure leaves the file as it is. */
     static void compress(final Path plain) throws IOException
     {
-        final Path part = plain.resolveSibling("compressing.part");
-        try
+        final FileTime written = Files.getLastModifiedTime(plain);
+        DurableFiles.write(of(plain), (out) -> write(plain, out));
+        Files.setLastModifiedTime(of(plain), written);
+        if (!Files.deleteIfExists(plain))
         {
-            write(plain, part);
-            Files.setLastModifiedTime(part, Files.getLastModifiedTime(plain));
-            Files.move(part, of(plain), StandardCopyOption.ATOMIC_MOVE);
-            if (!Files.deleteIfExists(plain))
-            {
-                // The file has given way meanwhile, and later files may have too.
-                Files.deleteIfExists(of(plain));
-            }
-        }
-        finally
-        {
-            Files.deleteIfExists(part);
+            // The file has given way meanwhile, and later files may have too.
+            Files.deleteIfExists(of(plain));
         }
     }
 
-    private static void write(final Path plain, final Path to) throws IOException
+    private static void write(final Path plain, final OutputStream to) throws IOException
     {
-        try (InputStream in = Files.newInputStream(plain); FileOutputStream file = new FileOutputStream(to.toFile());
-            ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(file, 1 << 16)))
+        try (InputStream in = Files.newInputStream(plain))
         {
+            final ZipOutputStream out = new ZipOutputStream(to);
             final byte[] bytes = new byte[BLOCK_BYTES];
             for (int number = 0, length; (length = in.readNBytes(bytes, 0, BLOCK_BYTES)) > 0; number++)
             {
@@ -83,7 +76,6 @@ final class CompressedFile implements AutoCloseable
             }
             out.finish();
             out.flush();
-            file.getFD().sync();
         }
     }
 

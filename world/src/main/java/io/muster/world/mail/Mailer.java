@@ -53,7 +53,7 @@ public final class Mailer implements AutoCloseable
     private long quietUntilMs;
 
     /** A mail and its attempts, of which one runs at a time. */
-    private static final class Mail
+    private static final class PendingMail
     {
         final String address;
         final MailText text;
@@ -62,7 +62,7 @@ public final class Mailer implements AutoCloseable
         long pauseMs = FIRST_PAUSE_MS;
         boolean mayHaveArrived;
 
-        Mail(final String address, final MailText text, final long expiresMs)
+        PendingMail(final String address, final MailText text, final long expiresMs)
         {
             this.address = address;
             this.text = text;
@@ -129,11 +129,11 @@ public final class Mailer implements AutoCloseable
         }
         else
         {
-            threads.execute(() -> attempt(new Mail(address, text, expiresMs)));
+            threads.execute(() -> attempt(new PendingMail(address, text, expiresMs)));
         }
     }
 
-    private void attempt(final Mail mail)
+    private void attempt(final PendingMail mail)
     {
         try
         {
@@ -183,7 +183,7 @@ public final class Mailer implements AutoCloseable
         }
     }
 
-    private void repeat(final Mail mail)
+    private void repeat(final PendingMail mail)
     {
         final long pauseMs = mail.pauseMs;
         if (clock.time() + pauseMs >= mail.expiresMs)
