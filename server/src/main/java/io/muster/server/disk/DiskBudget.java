@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps the files of a server within the budget of each volume, makes room for backups, and reports for how long the
@@ -174,26 +175,39 @@ public final class DiskBudget implements AutoCloseable
             final long free = budget.freeBytes();
             dueBytes.put(budget.dir, free - Math.max(UNCHECKED_BYTES_MIN, budget.captureRoomBytes()));
 
-            final long left = budget.potentialBytes() - neededBytes(budget);
-            final Growth growth = growths.computeIfAbsent(name, (it) -> new Growth(state.getOrDefault(it, "")));
-            if (growth.add(nowMs, left))
-            {
-                save(name, growth.toText());
-            }
-            dueMs = growth.historyMs() < YOUNG_MS ? nowMs + Growth.SAMPLE_MS_MIN : dueMs;
-
-            final OptionalDouble lastsMs = left < 0 ? OptionalDouble.of(0) : growth.lastsMs(left);
             final long used = budget.usedBytes();
+            final long spare = budget.expendableBytes() - neededBytes(budget);
+            final long room = budget.roomBytes();
+            final long left = room + spare;
+            final Growth own = sample(name, nowMs, spare - used);
+            final Growth ofVolume = sample(name + " with other programs", nowMs, left);
+            dueMs = own.historyMs() < YOUNG_MS ? nowMs + Growth.SAMPLE_MS_MIN : dueMs;
+
+            // Other programs write in bursts, so their files count only over a long time.
+            final OptionalDouble lastsMs = left < 0 ? OptionalDouble.of(0) :
+                Stream.of(own, ofVolume).filter((growth) -> growth == own || growth.historyMs() >= DAY_MS)
+                .flatMapToDouble((growth) -> growth.lastsMs(left).stream()).min();
             final String text = sizeText(free) + " free; " + sizeText(used) + " used of a budget of " +
-                sizeText(Math.max(0, used + budget.roomBytes())) + ", which " + daysText(lastsMs);
+                sizeText(Math.max(0, used + room)) + ", which " + daysText(lastsMs) +
+                (lastsMs.orElse(0) > 0 && own.historyMs() < DAY_MS ? " (measured for less than a day)" : "");
             facts.add((facts.isEmpty() ? "" : budget.dir + ": ") + text);
-            if (lastsMs.orElse(Double.MAX_VALUE) <= Math.min(ALERT_DAYS * DAY_MS, FORESIGHT_MAX * growth.historyMs()))
+            if (lastsMs.orElse(Double.MAX_VALUE) <= Math.min(ALERT_DAYS * DAY_MS, FORESIGHT_MAX * own.historyMs()))
             {
                 problems.add("The volume of " + budget.dir + " has " + text + ".");
             }
         }));
         alerts.fact("disk", facts.isEmpty() ? null : String.join(". ", facts));
         alerts.set(AlertKind.DISK_RUNS_OUT, problems.isEmpty() ? null : String.join(" ", problems));
+    }
+
+    private Growth sample(final String name, final long nowMs, final long roomBytes)
+    {
+        final Growth growth = growths.computeIfAbsent(name, (it) -> new Growth(state.getOrDefault(it, "")));
+        if (growth.add(nowMs, roomBytes))
+        {
+            save(name, growth.toText());
+        }
+        return growth;
     }
 
     private void enforce(final VolumeBudget budget, final boolean isCapturing)

@@ -86,8 +86,8 @@ final class VolumeBudget
         return roomBytes() < -EMERGENCY_BYTES;
     }
 
-    /** Returns the room that there would be without the captures and the backups that may give way. */
-    long potentialBytes()
+    /** Returns the space of the captures and the backups that may give way. */
+    long expendableBytes()
     {
         final List<Path> going = new ArrayList<>();
         final FileSizes sizes = new FileSizes();
@@ -97,7 +97,7 @@ final class VolumeBudget
             going.addAll(backups.partials());
             going.addAll(expendableBackups());
         }
-        return roomBytes() + captureBytes() + sizes.addAll(going);
+        return captureBytes() + sizes.addAll(going);
     }
 
     long captureBytes()

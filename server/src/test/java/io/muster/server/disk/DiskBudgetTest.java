@@ -44,6 +44,7 @@ class DiskBudgetTest
     private Path backups;
     private KeptBackups kept;
     private NodeAlerts alerts;
+    private long foreignBytes;
 
     @BeforeEach
     void keepBackupsInTheData()
@@ -208,6 +209,20 @@ class DiskBudgetTest
     }
 
     @Test
+    void shouldCountTheGrowthOfOtherProgramsOnlyAfterADay()
+    {
+        final DiskBudget budget = open();
+        for (int hour = 0; hour <= 24; hour += 4)
+        {
+            assertTrue(alerts.text(AlertKind.DISK_RUNS_OUT).isEmpty());
+            foreignBytes = 4 * hour * MIB;
+            budget.poll(hour * HOUR_MS);
+        }
+
+        assertTrue(alerts.text(AlertKind.DISK_RUNS_OUT).orElseThrow().contains("about 5 days"));
+    }
+
+    @Test
     void shouldPruneOnlyBehindAGoodBackupAndNeverDuringABackup() throws Exception
     {
         addBackups(3);
@@ -249,7 +264,7 @@ class DiskBudgetTest
     private Volume volumeOf(final Path path)
     {
         final Path root = path.startsWith(data) ? data : other;
-        return new Volume(root, 1_000 * MIB, 1_000 * MIB - FileSizes.of(List.of(root)));
+        return new Volume(root, 1_000 * MIB, 1_000 * MIB - foreignBytes - FileSizes.of(List.of(root)));
     }
 
     private void addBackups(final int count) throws Exception
