@@ -94,7 +94,7 @@ class ServerTest
 
         assertTrue(settings.toText().contains("master.strict = true"));
         assertEquals(List.of("session.host", "session.playerHost"), settings.describe().stream()
-            .filter((it) -> it.name().matches(".*[hH]ost") && !it.value().equals("127.0.0.1"))
+            .filter((it) -> it.name().matches(".*[hH]ost") && !it.value().matches("127.0.0.1|"))
             .map(SettingDescription::name).toList());
     }
 
@@ -109,7 +109,7 @@ class ServerTest
         }
 
         assertEquals(List.of("session.host=0.0.0.0", "session.playerHost=play.example.com"), settings.describe()
-            .stream().filter((it) -> it.name().matches(".*[hH]ost") && !it.value().equals("127.0.0.1"))
+            .stream().filter((it) -> it.name().matches(".*[hH]ost") && !it.value().matches("127.0.0.1|"))
             .map((it) -> it.name() + "=" + it.value()).toList());
     }
 
