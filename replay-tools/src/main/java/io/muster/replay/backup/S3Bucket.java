@@ -235,7 +235,8 @@ final class S3Bucket implements ObjectStore
         if (System.nanoTime() - reportedNs >= PROGRESS_NS)
         {
             reportedNs = System.nanoTime();
-            progress.accept(String.format(Locale.ROOT, "%s %s: %,d of %,d MiB", verb, key, done >> 20, bytes >> 20));
+            progress.accept(verb + " " + key +
+                (bytes > PART_BYTES ? String.format(Locale.ROOT, ": %,d of %,d MiB", done >> 20, bytes >> 20) : ""));
         }
     }
 
