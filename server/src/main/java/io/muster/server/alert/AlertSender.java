@@ -133,6 +133,12 @@ public final class AlertSender implements AutoCloseable
     private boolean mayEnd(final JsonNode alert, final JsonNode state)
     {
         final AlertKind kind = AlertKind.ofRule(alert.path("name").asText()).orElse(AlertKind.UP);
+        if (kind == AlertKind.BACKUP_OLD)
+        {
+            // A server without any backup counts the delay from its start, so only a good backup proves the end.
+            return own.isKnown(AlertKind.BACKUP_FAILED) ? own.text(AlertKind.BACKUP_FAILED).isEmpty() :
+                uptimeMs >= TASK_REPORT_MS;
+        }
         final boolean isUnreported = kind == AlertKind.PROXY_UNLISTED ? uptimeMs < PROXY_REPORT_MS :
             OF_TASKS.contains(kind) && !own.isKnown(kind) && uptimeMs < TASK_REPORT_MS;
         return !isUnreported && (kind == AlertKind.UP || state.path("processes").valueStream().noneMatch((process) ->

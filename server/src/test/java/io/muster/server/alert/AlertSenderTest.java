@@ -104,6 +104,21 @@ class AlertSenderTest
     }
 
     @Test
+    void shouldEndTheAlertOfAnOldBackupOnlyAfterAGoodOne()
+    {
+        run(1_000, AlertKind.BACKUP_OLD);
+        restart();
+        run(100);
+        own.set(AlertKind.BACKUP_FAILED, "No space.");
+        run(100);
+        assertEquals(List.of("+MusterBackupOld"), sent);
+
+        own.set(AlertKind.BACKUP_FAILED, null);
+        run(60);
+        assertEquals(List.of("+MusterBackupOld", "-MusterBackupOld"), sent);
+    }
+
+    @Test
     void shouldRepeatAFailedDeliveryAlsoAfterTheEndAndARestart()
     {
         isAway = true;
