@@ -165,7 +165,8 @@ public final class ServerYear implements StoreFault
             require(cluster.counter(game, "capture_suspended") == 0, "the capture was suspended");
             hasDropped |= hasAlert(cluster, master, "MusterBackupsDropped");
             countBackups(data);
-            while (data.toFile().getUsableSpace() > CAPTURE_FLOOR_BYTES && !isBeginningBackup(server, data))
+            // Players capture next to nothing in the seconds of a backup, while the drill would take the backup's room.
+            while (data.toFile().getUsableSpace() > CAPTURE_FLOOR_BYTES && server.children().findAny().isEmpty())
             {
                 captured = captured.plusMinutes(1);
                 Files.write(data.resolve(game.name()).resolve(NAME.format(captured) + ".cq4.zip"), FILE);
@@ -174,13 +175,6 @@ public final class ServerYear implements StoreFault
             Await.delay(PAUSE_MS);
         }
         require(textOf(cluster, master, "fact_disk").matches(".* \\d+ days?.*"), "the status has no days");
-    }
-
-    /** Real players would not fill the room of a backup in the seconds until its process has checked that room. */
-    private static boolean isBeginningBackup(final ProcessHandle server, final Path data)
-    {
-        return new BackupFolder(data.resolve("backups")).partials().isEmpty() &&
-            server.children().findAny().isPresent();
     }
 
     private void countBackups(final Path data) throws IOException
