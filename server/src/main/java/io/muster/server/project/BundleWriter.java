@@ -1,6 +1,7 @@
 package io.muster.server.project;
 
 import io.muster.codecs.Capability;
+import io.muster.game.runner.Editions;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.disk.DurableFiles.FileContent;
 import io.muster.node.error.ErrorCode;
@@ -108,7 +109,10 @@ public final class BundleWriter implements AutoCloseable
         final Map<String, Path> files = project.page();
         final long bytes = files.values().stream().mapToLong((file) -> file.toFile().length()).sum();
         PageIndex.requireSize(files.size(), bytes);
-        if (bytes > SMALL_PAGE_BYTES_MAX && allowsOutside.getAsBoolean())
+        // A released project may take its jar to another cluster, so its page stays in the jar while it fits.
+        final long roomBytes = entries.containsKey(Editions.FILE) ? SMALL_PAGE_BYTES_MAX :
+            VersionFile.BYTES_MAX - entries.values().stream().mapToLong(Entry::bytes).sum();
+        if (bytes > roomBytes && allowsOutside.getAsBoolean())
         {
             files.keySet().forEach(Bundle::requireInside);
             entries.put(PageIndex.ENTRY, new Entry(0, hashes.indexOf(files, bytes)::writeTo));

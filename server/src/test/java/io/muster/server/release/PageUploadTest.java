@@ -1,5 +1,6 @@
 package io.muster.server.release;
 
+import io.muster.game.runner.Editions;
 import io.muster.master.version.VersionFolder;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -57,7 +58,7 @@ class PageUploadTest
     void createProjectAndMaster() throws IOException
     {
         page = Files.createDirectories(folder.resolve("game/web/public"));
-        ZipFiles.write(folder.resolve("game/game.jar"), Map.of());
+        ZipFiles.write(folder.resolve("game/game.jar"), Map.of(Editions.FILE, new byte[]{ '1' }));
         Files.writeString(page.resolve("index.html"), "first");
         Files.writeString(page.resolve("a copy.html"), "first");
         resize("level.pck", 3 << 20);
@@ -81,7 +82,7 @@ class PageUploadTest
     void shouldSendEachContentOnceAndThenOnlyChanges() throws IOException
     {
         final long first = VersionFile.versionOf(build());
-        assertEquals(Set.of(PageIndex.ENTRY), ZipFiles.checksums(project.bundle()).keySet());
+        assertEquals(Set.of(Editions.FILE, PageIndex.ENTRY), ZipFiles.checksums(project.bundle()).keySet());
         assertEquals("Sent 2 of the 2 files of the page, 3073 KiB.", upload(master::store));
         assertEquals("", upload(master::store));
 
@@ -128,6 +129,14 @@ class PageUploadTest
 
         resize("level.pck", VersionFile.BYTES_MAX);
         assertTrue(assertThrows(CodedException.class, this::build).getMessage().contains("upgrade finalize"));
+    }
+
+    @Test
+    void shouldKeepThePageOfAProjectWithoutTheEditionInTheBundle() throws IOException
+    {
+        ZipFiles.write(folder.resolve("game/game.jar"), Map.of());
+
+        assertEquals(3, ZipFiles.checksums(build()).size());
     }
 
     @Test
