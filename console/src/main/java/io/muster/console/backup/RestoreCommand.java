@@ -85,7 +85,7 @@ public final class RestoreCommand implements MusterCommand
     private CommandSpec spec;
 
     @Parameters(paramLabel = "BACKUP", description =
-        "directory of one backup; s3://BUCKET/PREFIX/BACKUP; or s3://BUCKET/PREFIX for the newest there")
+        "directory or s3:// URL of a backup; the newest for s3://BUCKET/PREFIX")
     private Path source;
 
     @Mixin

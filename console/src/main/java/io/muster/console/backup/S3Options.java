@@ -30,7 +30,7 @@ final class S3Options
     private CommandSpec spec;
 
     @Option(names = "--s3-endpoint", paramLabel = "URL",
-        description = "address of a store other than Amazon's (default: the variable AWS_ENDPOINT_URL)")
+        description = "store other than Amazon's (default: the variable AWS_ENDPOINT_URL)")
     private String endpoint = "";
 
     @Option(names = "--s3-region", paramLabel = "REGION",
