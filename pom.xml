@@ -127,8 +127,8 @@
         <maven.jar.version>3.5.0</maven.jar.version>
         <maven.shade.version>3.6.2</maven.shade.version>
         <checkstyle.version>12.3.1</checkstyle.version>
-        <!-- The last release, all of whose files pass Checkstyle: see checks/pom.xml. -->
-        <lint.since>93ca4c75</lint.since>
+        <!-- A commit all of whose files pass Checkstyle. Move it on when the linter gets slow: see checks/pom.xml. -->
+        <lint.since>552562bb</lint.since>
 
         <!--
             The only definition of the flags that every JVM of Muster needs. Tests get them by argLine below; ./muster and

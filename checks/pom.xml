@@ -29,7 +29,7 @@
             <plugin>
                 <!--
                     Checkstyle needs minutes for all files, and judges each file alone. So it gets the files that differ
-                    from the last release. It gets all files if its rules or its version differ too, or if Git fails.
+                    from the commit lint.since. It gets all files if its rules or version differ too, or if Git fails.
                 -->
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>

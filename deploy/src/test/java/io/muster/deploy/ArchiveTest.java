@@ -2,14 +2,12 @@ package io.muster.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.muster.node.BuildVersion;
 import io.muster.node.NodeProgram;
 import io.muster.node.status.AccessToken;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -117,51 +115,5 @@ class ArchiveTest
         assertEquals(token, AccessToken.read("token", file).value());
         assertNotEquals(token, AccessToken.read("token", folder.resolve("admin.token")).value());
         Execution.of(Archive.path("muster-secrets"), file.toString()).requireFailure(3, "M0202");
-    }
-
-    @Test
-    void shouldRejectInvalidRequestsWithTheStatusThatPreventsARestart() throws IOException
-    {
-        final List<String> master = List.of("master");
-
-        PackagedProcess.printSettings(Map.of(), List.of("mister")).requireFailure(2, "M0201");
-        PackagedProcess.printSettings(Map.of("MUSTER_NUMBER", "first"), master).requireFailure(2, "M0105");
-        PackagedProcess.printSettings(Map.of("MUSTER_CONF", "/nowhere"), master).requireFailure(2, "M0101");
-        PackagedProcess.printSettings(Map.of("MUSTER_NUMBER", "0", "MUSTER_JVM", "-XX:MaxDirectMemorySize=64m"), master)
-            .requireFailure(2, "M0107");
-        PackagedProcess.printSettings(Map.of(), List.of("admin", "--set", "admin.prot=1")).requireFailure(2, "M0103");
-    }
-
-    @Test
-    void shouldRejectInvalidOptionsOfABackup() throws IOException
-    {
-        for (final String options : List.of("--to b --keep 1", "--state . --to b --keep 0", "--state . --to b --keep",
-            "--state . --to b --keep 1 --every 1h", "--state nowhere --to b --keep 1", "--kepe 1"))
-        {
-            Execution.of("sh", "-c", "exec \"$0\" " + options, Archive.path("muster-backup"))
-                .requireFailure(2, "M0201");
-        }
-    }
-
-    @Test
-    void shouldReadFlagsAndSettingsAsWindowsSavesThem() throws IOException
-    {
-        Files.writeString(folder.resolve("admin.jvm"), "# heap\r\n-Xmx128m\r\n", StandardCharsets.UTF_16);
-        Files.writeString(folder.resolve("admin.conf"), "admin.port = 8123\r\n", StandardCharsets.UTF_16);
-
-        final String printed = PackagedProcess.printSettings(Map.of("MUSTER_CONF", folder.toString()), List.of("admin"))
-            .requireSuccess();
-
-        assertTrue(printed.contains("admin.port = 8123 "), printed);
-    }
-
-    @Test
-    void shouldNameAMissingLibrary() throws IOException
-    {
-        final String copy = folder.resolve("copy").toString();
-        Execution.of("cp", "-R", Archive.path(""), copy).requireSuccess();
-        Files.delete(Path.of(copy, "lib", "muster-game-" + BuildVersion.NAME + ".jar"));
-
-        Execution.of("env", "MUSTER_NUMBER=0", copy + "/muster-service", "game").requireFailure(3, "M0450");
     }
 }

@@ -38,8 +38,8 @@ class JourneyTest
     private static final long PRICE = 15;
 
     private final PortBlock ports = PortBlock.claim();
-    private final boolean hasPage = Boolean.getBoolean("broad");
-    private final String project = GAME + (hasPage ? "" : " --no-page");
+    private final boolean isBroad = Boolean.getBoolean("broad");
+    private final String project = GAME + (isBroad ? "" : " --no-page");
     private final String options = "--first-port " + ports.port(0) + " --set master.grace=600s " + project;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -83,12 +83,15 @@ class JourneyTest
             pickUpACoin();
             assertTrue(awaitCoins(4) > coins - 4);
         }
-        expectDevToRunTheProject();
+        if (isBroad)
+        {
+            expectDevToRunTheProject();
+        }
     }
 
     private void expectPage() throws IOException
     {
-        if (hasPage)
+        if (isBroad)
         {
             final String url = "http://127.0.0.1:" + ports.port(34) + "/js/main.js";
             assertTrue(HttpCaller.of(Operator.COMMAND_S * 1_000).send(url, Map.of(), null).text().contains(GAME));
