@@ -11,10 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ServerMemoryTest
@@ -36,5 +40,30 @@ class ServerMemoryTest
 
         final String line = "\nserver_mib_full=" + (BESIDE_TABLES_MIB + (tableBytes >> 20) + 1) + "\n";
         assertTrue(Files.readString(Path.of("../muster")).contains(line), "./muster lacks the line" + line);
+    }
+
+    @Test
+    void shouldKeepTheHeapOfAServerThatBeganWithTheLastRelease(@TempDir final Path data) throws IOException
+    {
+        assertTrue(flagsOf(false, "--data", data.toString()).endsWith("-Xmx256m"));
+
+        Files.createFile(data.resolve("server.lock"));
+        assertEquals("", flagsOf(false, "--data", data.toString(), "my-game"));
+        assertEquals("", flagsOf(false, "--data=" + data));
+        assertTrue(flagsOf(true, "--data=" + data).endsWith("-Xmx256m"));
+
+        Files.createFile(Files.createDirectory(data.resolve("conf")).resolve("new-defaults"));
+        assertTrue(flagsOf(false, "--data=" + data).endsWith("-Xmx256m"));
+    }
+
+    /** Returns the flags that the launch script adds in 1 GiB. Only its functions run, since it may start a build. */
+    private static String flagsOf(final boolean isLimited, final String... arguments) throws IOException
+    {
+        final String script = "eval \"$(sed -n '/^[a-z_0-9]*()$/,/^}$/p; /^server_mib_/p' ../muster)\"\n" +
+            "MUSTER_JVM= memory_mib=1024 is_limited=$0; size_server serve \"$@\"; echo -n \"${options[*]}\"";
+        final List<String> command = new ArrayList<>(List.of("bash", "-c", script, isLimited ? "1" : "0"));
+        command.addAll(List.of(arguments));
+        return new String(new ProcessBuilder(command).redirectErrorStream(true).start().getInputStream().readAllBytes(),
+            StandardCharsets.UTF_8);
     }
 }
