@@ -93,6 +93,8 @@
         <!-- The certificate of a server by ACME. The compiler needs the annotations that the library's classes have. -->
         <acme4j.version>4.0.0</acme4j.version>
         <spotbugs-annotations.version>4.9.8</spotbugs-annotations.version>
+        <!-- Google's decoder in plain Java. A server compares each file in Brotli with its original. -->
+        <brotli.version>0.1.2</brotli.version>
         <!-- Checks JWTs, and fetches, caches and rotates the keys of their issuers. -->
         <nimbus.version>10.10</nimbus.version>
         <!-- Mail to players: the reference implementation of Jakarta Mail, and for tests a server of SMTP. -->
@@ -478,6 +480,11 @@
                 <groupId>org.bouncycastle</groupId>
                 <artifactId>bcutil-jdk18on</artifactId>
                 <version>${bouncycastle.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.brotli</groupId>
+                <artifactId>dec</artifactId>
+                <version>${brotli.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.shredzone.acme4j</groupId>

@@ -3,6 +3,7 @@ package io.muster.server.page;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.TextFile;
+import io.muster.server.page.SiblingChecks.Sibling;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -23,6 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
+import static io.muster.server.page.SiblingChecks.BROTLI;
+import static io.muster.server.page.SiblingChecks.GZIP;
+
 /**
  * Chooses the headers, the encoding and the tag of each reply with a file. The tag is from the hash of the bytes that
  * are sent, so each encoding has its own. The tag also changes with the file's rules of {@code _headers}, since a reply
@@ -31,30 +35,27 @@ import java.util.function.Consumer;
  */
 final class FileReplies
 {
-    private static final String GZIP = "gzip";
-    private static final String BROTLI = "br";
     private static final int TAG_DIGITS = 32;
     private static final int RULE_FILES_MAX = 32;
-    /** A tool that copies a folder may write the compressed file first. */
-    private static final long STALE_MS = 2_000;
 
     private final Map<String, HeaderRules> rulesByHash = new HashMap<>();
     private final Executor reader;
     private final ContentHashes hashes;
+    private final SiblingChecks checks;
     private final GzipCopies copies;
     private final Consumer<String> warnings;
 
-    /** A file that the page's build has compressed, such as {@code game.wasm.br} beside {@code game.wasm}. */
-    private record Sibling(String encoding, PageFile file)
-    {
-    }
-
     /** @param warnings receives an error code and a sentence for the operator. */
     FileReplies(
-        final Executor reader, final ContentHashes hashes, final GzipCopies copies, final Consumer<String> warnings)
+        final Executor reader,
+        final ContentHashes hashes,
+        final SiblingChecks checks,
+        final GzipCopies copies,
+        final Consumer<String> warnings)
     {
         this.reader = reader;
         this.hashes = hashes;
+        this.checks = checks;
         this.copies = copies;
         this.warnings = warnings;
     }
@@ -81,7 +82,7 @@ final class FileReplies
         final int ofRules = applyRules(request, page, name, headers);
 
         final boolean isEncoded = headers.contains(HttpHeaderNames.CONTENT_ENCODING);
-        final List<Sibling> siblings = isEncoded ? List.of() : siblingsOf(page, name, file);
+        final List<Sibling> siblings = isEncoded ? List.of() : siblingsOf(page, name);
         final boolean isCompressible = !isEncoded && FileTypes.isCompressible(name);
         if (isCompressible || !siblings.isEmpty())
         {
@@ -90,17 +91,46 @@ final class FileReplies
         }
 
         final boolean isWhole = request.header(HttpHeaderNames.RANGE).isEmpty();
-        final Optional<Sibling> best = siblings.stream().filter((it) -> isWhole && request.qualityOf(it.encoding()) > 0)
-            .max(Comparator.comparingDouble((it) -> request.qualityOf(it.encoding())));
-        best.ifPresent((sibling) -> setEncoding(head, sibling.encoding()));
-        final PageFile sent = best.map(Sibling::file).orElse(file);
-        final boolean mayCompress = best.isEmpty() && isCompressible && isWhole && request.qualityOf(GZIP) > 0;
-        return hashes.of(sent).thenComposeAsync((hash) ->
+        final List<Sibling> accepted = siblings.stream().filter((it) -> isWhole && request.qualityOf(it.encoding()) > 0)
+            .sorted(Comparator.comparingDouble((it) -> -request.qualityOf(it.encoding()))).toList();
+        final boolean mayCompress = isCompressible && isWhole && request.qualityOf(GZIP) > 0;
+        return hashed(file).thenCompose((original) -> firstMatching(accepted, original).thenCompose((best) ->
         {
-            final String tag = hash.substring(0, TAG_DIGITS) + (ofRules == 0 ? "" : "-" + Integer.toHexString(ofRules));
-            return mayCompress ? sendCompressed(request, head, new PageFile(sent.file(), hash), tag) :
+            best.ifPresent((sibling) -> setEncoding(head, sibling.encoding()));
+            final PageFile sent = best.map(Sibling::file).orElse(original);
+            final String tag =
+                sent.hash().substring(0, TAG_DIGITS) + (ofRules == 0 ? "" : "-" + Integer.toHexString(ofRules));
+            return best.isEmpty() && mayCompress ? sendCompressed(request, head, sent, tag) :
                 begin(request, head, sent.file(), "\"" + tag + "\"");
-        }, reader);
+        }));
+    }
+
+    /** Returns a file with its hash. The future completes on the thread of the page. */
+    private CompletableFuture<PageFile> hashed(final PageFile file)
+    {
+        try
+        {
+            return hashes.of(file).thenApplyAsync((hash) -> new PageFile(file.file(), hash), reader);
+        }
+        catch (final IOException ex)
+        {
+            return CompletableFuture.failedFuture(ex);
+        }
+    }
+
+    /** Returns the first sibling that has the contents of its original, with its hash. */
+    private CompletableFuture<Optional<Sibling>> firstMatching(final List<Sibling> siblings, final PageFile original)
+    {
+        if (siblings.isEmpty())
+        {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        final Sibling first = siblings.get(0);
+        return hashed(first.file()).thenApply((file) -> new Sibling(first.name(), first.encoding(), file))
+            .thenCompose((it) -> checks.matches(it, original).thenApply((isEqual) -> isEqual ? it : null))
+            .exceptionally((unreadable) -> null)
+            .thenComposeAsync((match) -> match != null ? CompletableFuture.completedFuture(Optional.of(match)) :
+            firstMatching(siblings.subList(1, siblings.size()), original), reader);
     }
 
     private int applyRules(final PageRequest request, final Page page, final String name, final HttpHeaders headers)
@@ -142,24 +172,16 @@ final class FileReplies
         }
     }
 
-    /** Returns the compressed forms of a file, the smaller encoding first. One that is older has other contents. */
-    private static List<Sibling> siblingsOf(final Page page, final String name, final PageFile file) throws IOException
+    /** Returns the compressed files beside a file, the smaller encoding first. */
+    private static List<Sibling> siblingsOf(final Page page, final String name) throws IOException
     {
         final List<Sibling> siblings = new ArrayList<>();
         for (final String encoding : List.of(BROTLI, GZIP))
         {
-            final Optional<PageFile> found = page.find(name + (encoding.equals(GZIP) ? ".gz" : ".br"));
-            if (found.isPresent() && (file.hash() != null || modifiedMs(file) - modifiedMs(found.get()) <= STALE_MS))
-            {
-                siblings.add(new Sibling(encoding, found.get()));
-            }
+            final String path = name + (encoding.equals(GZIP) ? ".gz" : ".br");
+            page.find(path).ifPresent((found) -> siblings.add(new Sibling(path, encoding, found)));
         }
         return siblings;
-    }
-
-    private static long modifiedMs(final PageFile file) throws IOException
-    {
-        return Files.getLastModifiedTime(file.file()).toMillis();
     }
 
     /** A browser that has either form needs no copy, also if it got the file before the copy existed. */

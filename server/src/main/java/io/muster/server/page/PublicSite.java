@@ -73,6 +73,7 @@ public final class PublicSite implements WebSite, AutoCloseable
         this.readApi = readApi;
         this.idleNs = idleNs;
         files = new FileReplies(reader, new ContentHashes(hasher),
+            new SiblingChecks(quickCompressor, slowCompressor, Settings::printWarning),
             new GzipCopies(copies, reader, quickCompressor, slowCompressor), Settings::printWarning);
     }
 

@@ -7,15 +7,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.HexFormat;
+import java.util.Map;
 import java.util.Random;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -27,6 +32,7 @@ class FileRepliesTest
 {
     private static final String ACCEPT = "Accept-Encoding";
     private static final String ENCODING = "Content-Encoding";
+    private static final String NEW_IN_BROTLI = "0b01806e657703";
     /** Too large to be hashed by the thread of the page. */
     private static final String SCRIPT = "0123456789".repeat(30_000);
 
@@ -66,23 +72,46 @@ class FileRepliesTest
     void shouldSendTheCompressedFileThatTheBrowserPrefers(final String accepted, final String encoding)
         throws IOException
     {
-        visitor.write("game.wasm", "null");
-        visitor.write("game.wasm.br", "br");
-        visitor.write("game.wasm.gz", "gzip");
+        final Map<String, byte[]> bodies = Map.of("null", "new".getBytes(StandardCharsets.UTF_8),
+            "br", HexFormat.of().parseHex(NEW_IN_BROTLI), "gzip", gzip("new"));
+        Files.write(visitor.page.resolve("game.wasm"), bodies.get("null"));
+        Files.write(visitor.page.resolve("game.wasm.br"), bodies.get("br"));
+        Files.write(visitor.page.resolve("game.wasm.gz"), bodies.get("gzip"));
 
-        assertEquals("200 " + encoding, visitor.get("/game.wasm", ACCEPT, accepted));
+        visitor.get("/game.wasm", ACCEPT, accepted);
+
+        assertArrayEquals(bodies.get(String.valueOf(encoding)), visitor.body);
         assertEquals(encoding, visitor.header(ENCODING));
         assertEquals("application/wasm", visitor.header("Content-Type"));
         assertEquals(ACCEPT, visitor.header("Vary"));
     }
 
-    @Test
-    void shouldIgnoreACompressedFileOfAnEarlierBuild() throws IOException
+    /** Brotli of an earlier build, a cut file, an empty file, and text. */
+    @ParameterizedTest
+    @ValueSource(strings = { "0b01806f6c6403", "0b01806e65", "", "6e6577" })
+    void shouldIgnoreACompressedFileWithOtherContentsWhateverItsTime(final String brotli) throws IOException
     {
-        Files.setLastModifiedTime(visitor.write("game.wasm.br", "old"), FileTime.fromMillis(0));
-        visitor.write("game.wasm", "new");
+        Files.setLastModifiedTime(visitor.write("game.js", "new"), FileTime.fromMillis(0));
+        Files.write(visitor.page.resolve("game.js.br"), HexFormat.of().parseHex(brotli));
+        Files.write(visitor.page.resolve("game.js.gz"), gzip("new, and more"));
+        assertEquals("200 new", visitor.get("/game.js", ACCEPT, "gzip, br"));
 
-        assertEquals("200 new", visitor.get("/game.wasm", ACCEPT, "br"));
+        Files.setLastModifiedTime(Files.write(visitor.page.resolve("game.js.gz"), gzip("new")), FileTime.fromMillis(0));
+        visitor.get("/game.js", ACCEPT, "gzip, br");
+        assertArrayEquals(gzip("new"), visitor.body);
+
+        visitor.write("game.js", "now");
+        assertEquals("200 now", visitor.get("/game.js", ACCEPT, "gzip, br"));
+    }
+
+    private static byte[] gzip(final String text) throws IOException
+    {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes))
+        {
+            out.write(text.getBytes(StandardCharsets.UTF_8));
+        }
+        return bytes.toByteArray();
     }
 
     @Test
