@@ -20,6 +20,7 @@ import io.muster.node.status.HttpPageServer.PageHandler;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer.PageRequest;
 import io.muster.node.status.StatusPage;
+import io.muster.node.time.RunTimeout;
 
 import java.util.Arrays;
 import java.util.List;
@@ -78,7 +79,7 @@ final class MatchPages
         final CompletableFuture<Object> result = new CompletableFuture<>();
         final boolean isSubmitted = agent.isRegistered() && agent.submit(() -> run(task, result::complete));
         wake.run();
-        return isSubmitted ? result.completeOnTimeout(null, REPLY_S, TimeUnit.SECONDS).join() : null;
+        return isSubmitted ? RunTimeout.completeAfter(result, null, REPLY_S, TimeUnit.SECONDS).join() : null;
     }
 
     private static void run(final Consumer<Consumer<Object>> task, final Consumer<Object> reply)

@@ -7,6 +7,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.MemoryLimit;
 import io.muster.node.settings.Settings;
+import io.muster.node.time.RunClock;
 import io.muster.operations.local.JvmCommandLine;
 import io.muster.operations.local.ServerPlan;
 import io.muster.operations.master.MasterPages;
@@ -190,8 +191,15 @@ final class BackupSchedule implements AutoCloseable
         }
     }
 
-    /** Runs {@code muster backup} with some arguments. Returns the problem, or null. */
+    /** Runs {@code muster backup}, and once more if a pause may have failed it. Returns the problem, or null. */
     private String problemOf(final List<String> arguments) throws InterruptedException
+    {
+        final long pausedNs = RunClock.INSTANCE.pausedNs();
+        final String problem = problemOfAttempt(arguments);
+        return problem != null && RunClock.INSTANCE.wasHeldUp(pausedNs) ? problemOfAttempt(arguments) : problem;
+    }
+
+    private String problemOfAttempt(final List<String> arguments) throws InterruptedException
     {
         final List<String> command =
             new ArrayList<>(launcher.apply(JvmCommandLine.quickStart(MasterMemory.jvmFlag(), "-Xms16m")));

@@ -1,6 +1,7 @@
 package io.muster.session;
 
 import io.muster.codecs.SeatReason;
+import io.muster.node.time.RunClock;
 import io.muster.session.backend.GameNodePublisher;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
@@ -67,7 +68,7 @@ final class SeatBarrier implements Feature
             seat.flush = Seat.Flush.PENDING;
             seat.flushReason = player.state().isLoggedIn() ? SeatReason.LEFT : SeatReason.USER_GONE;
             seat.inputSeq = Math.max(seat.inputSeq, inputSeq);
-            seat.flushDeadlineNs = clock.nanoTime() + WAIT_MAX_NS;
+            seat.flushDeadlineNs = clock.nanoTime() + RunClock.INSTANCE.stretch(WAIT_MAX_NS);
             flush(player);
         }
 

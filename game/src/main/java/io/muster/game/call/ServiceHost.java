@@ -8,6 +8,7 @@ import io.muster.game.runner.ServiceMethod;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.version.LoadedVersion;
 import io.muster.game.version.VersionReports;
+import io.muster.node.time.RunClock;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.MessageHandler;
@@ -157,9 +158,10 @@ public final class ServiceHost
     private void scan()
     {
         scannedNs = runningNs;
+        final long answerNs = RunClock.INSTANCE.stretch(ANSWER_NS);
         for (final PendingRun run : pending.values())
         {
-            if (runningNs - run.periodNs >= ANSWER_NS)
+            if (runningNs - run.periodNs >= answerNs)
             {
                 run.expire(runningNs);
             }

@@ -27,6 +27,7 @@ import io.muster.game.runner.PreparedGame;
 import io.muster.game.store.InstanceAccounts;
 import io.muster.game.store.SeatOffer;
 import io.muster.game.store.StoreReply;
+import io.muster.node.time.RunClock;
 import org.agrona.DirectBuffer;
 
 import java.util.List;
@@ -544,7 +545,8 @@ public final class Instance implements InstanceAccounts.JoinListener
         for (int place = 0; place < seats.places() && isRunning() && !diskSteps.awaitsPlayers(); place++)
         {
             final Seat seat = seats.at(place);
-            if (!seat.isAttached() && seat.isPlaying() && !seat.isSpectator && nowNs - seat.takenNs >= ATTACH_NS_MAX &&
+            if (!seat.isAttached() && seat.isPlaying() && !seat.isSpectator &&
+                nowNs - seat.takenNs >= RunClock.INSTANCE.stretch(ATTACH_NS_MAX) &&
                 !runner.stage().isDisconnected(seat.number))
             {
                 onAbsent(seat.userId, nowNs);

@@ -3,6 +3,7 @@ package io.muster.game.instance;
 import io.muster.codecs.FlushSeatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.node.time.RunClock;
 import org.agrona.DirectBuffer;
 
 import java.util.concurrent.TimeUnit;
@@ -54,11 +55,11 @@ final class SeatClosing
         if (seat.isPlaying() && end.leaveReason == null)
         {
             end.leaveReason = packet.reasonRaw() == LEFT.value() ? LEFT : SeatReason.USER_GONE;
-            end.await(nowNs, INPUTS_WAIT_NS);
+            end.await(nowNs, RunClock.INSTANCE.stretch(INPUTS_WAIT_NS));
         }
         else if (end.reason == LEFT)
         {
-            end.await(nowNs, host.limits().lingerNs() + INPUTS_WAIT_NS);
+            end.await(nowNs, host.limits().lingerNs() + RunClock.INSTANCE.stretch(INPUTS_WAIT_NS));
         }
         end.lastInputSeq = seat.isSpectator ? 0 : packet.inputSeq();
         mayHaveWork = true;
@@ -69,7 +70,7 @@ final class SeatClosing
     {
         if (seat.end.reason == LEFT)
         {
-            seat.end.await(nowNs, INPUTS_WAIT_NS);
+            seat.end.await(nowNs, RunClock.INSTANCE.stretch(INPUTS_WAIT_NS));
         }
     }
 
@@ -99,7 +100,7 @@ final class SeatClosing
     void closeLeft(final Seat seat, final long nowNs)
     {
         close(seat, LEFT, "", nowNs);
-        seat.end.await(nowNs, host.limits().lingerNs() + INPUTS_WAIT_NS);
+        seat.end.await(nowNs, host.limits().lingerNs() + RunClock.INSTANCE.stretch(INPUTS_WAIT_NS));
         seat.currentStates.freeze();
     }
 

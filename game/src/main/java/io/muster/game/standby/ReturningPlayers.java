@@ -4,6 +4,7 @@ import io.muster.codecs.AttachSeatDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.game.instance.Replica;
+import io.muster.node.time.RunClock;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongHashSet;
@@ -58,7 +59,8 @@ final class ReturningPlayers
 
     boolean isWaiting(final long nowNs)
     {
-        return !awaited.isEmpty() && replica.instance.isRunning() && (!isAnyBack || nowNs - firstNs < WAIT_NS);
+        return !awaited.isEmpty() && replica.instance.isRunning() &&
+            (!isAnyBack || nowNs - firstNs < RunClock.INSTANCE.stretch(WAIT_NS));
     }
 
     /** Tells the game of the players that are still away. */

@@ -6,6 +6,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.SlotTable;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.game.spool.Spool;
+import io.muster.node.time.RunClock;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.LinkedHashMap;
@@ -54,7 +55,7 @@ final class AccountLoads
     void start(final AccountLoad load, final long nowNs)
     {
         load.dueNs = nowNs;
-        load.deadlineNs = nowNs + WAIT_MAX_NS;
+        load.deadlineNs = nowNs + RunClock.INSTANCE.stretch(WAIT_MAX_NS);
         loads.put(load.holding, load);
     }
 
@@ -178,7 +179,7 @@ final class AccountLoads
         load.add(page);
         load.pauseNs = 0;
         load.refusals = 0;
-        load.deadlineNs = nowNs + WAIT_MAX_NS;
+        load.deadlineNs = nowNs + RunClock.INSTANCE.stretch(WAIT_MAX_NS);
         pageBytes = Math.min(StoreLimits.MESSAGE_BYTES_MAX,
             Math.max(page.encodedLength(), Math.max(PAGE_BYTES_MIN, pageBytes - pageBytes / 8)));
         if (page.hasMore() != BooleanType.TRUE)

@@ -8,6 +8,7 @@ import io.muster.game.Player;
 import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.GameWrite;
+import io.muster.node.time.RunClock;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -99,7 +100,7 @@ public final class InstanceAccounts
         else
         {
             final Holding holding = newHolding(offer.player().accountId(), offer.fence());
-            final LoadingOffer next = new LoadingOffer(offer, holding, nowNs + LOAD_MAX_NS);
+            final LoadingOffer next = new LoadingOffer(offer, holding, nowNs + RunClock.INSTANCE.stretch(LOAD_MAX_NS));
             loading.add(next);
             loadGate.execute(() -> submitUnlessCancelled(next, isWatching));
         }

@@ -5,6 +5,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.status.HttpPageServer.PageHandler;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.StatusPage;
+import io.muster.node.time.RunTimeout;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,7 @@ public final class StorePages
         final CompletableFuture<List<ParkedOwner>> result = new CompletableFuture<>();
         channel.submit((agent) -> result.complete(result.isDone() ? null : task.apply(agent)));
         final List<ParkedOwner> owners =
-            channel.isServed ? result.completeOnTimeout(null, REPLY_S, TimeUnit.SECONDS).join() : List.of();
+            channel.isServed ? RunTimeout.completeAfter(result, null, REPLY_S, TimeUnit.SECONDS).join() : List.of();
         return owners == null ? PageReply.of(503, "no result in time\n") :
             PageReply.of(200, "application/json", JSON.writeValueAsString(owners));
     }

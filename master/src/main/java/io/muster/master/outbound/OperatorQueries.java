@@ -1,5 +1,7 @@
 package io.muster.master.outbound;
 
+import io.muster.node.time.RunClock;
+import io.muster.node.time.RunTimeout;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -7,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -35,7 +36,7 @@ public final class OperatorQueries
      */
     public byte[] execute(final byte[] query)
     {
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        final long deadlineNs = RunClock.INSTANCE.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         try
         {
             return turn.tryAcquire(timeoutMs, TimeUnit.MILLISECONDS) ?
@@ -54,9 +55,10 @@ public final class OperatorQueries
         {
             next.set(query);
             wakeService.run();
-            return query.result.get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return RunTimeout.completeAfter(
+                query.result, null, deadlineNs - RunClock.INSTANCE.nanoTime(), TimeUnit.NANOSECONDS).get();
         }
-        catch (final TimeoutException | ExecutionException silence)
+        catch (final ExecutionException silence)
         {
             return null;
         }

@@ -1,6 +1,7 @@
 package io.muster.node.alert;
 
 import io.muster.node.metrics.MetricsText;
+import io.muster.node.time.RunClock;
 
 import java.io.File;
 import java.nio.file.Path;
@@ -95,13 +96,13 @@ public final class NodeAlerts
             return;
         }
 
-        final long startNs = System.nanoTime();
+        final long startNs = RunClock.INSTANCE.nanoTime();
         watchFact("backups", () -> newestOf(newestMs.getAsLong()));
         watch(AlertKind.BACKUP_OLD, () ->
         {
             final long lastMs = newestMs.getAsLong();
             final boolean isOld = lastMs == 0 ?
-                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) > BACKUP_DELAY_MS_MAX :
+                TimeUnit.NANOSECONDS.toMillis(RunClock.INSTANCE.nanoTime() - startNs) > BACKUP_DELAY_MS_MAX :
                 System.currentTimeMillis() - lastMs > intervalMs + BACKUP_DELAY_MS_MAX;
             return isOld ? "A backup is more than 2 hours overdue; " + newestOf(lastMs) + "." : null;
         });

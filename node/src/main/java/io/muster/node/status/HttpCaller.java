@@ -1,5 +1,7 @@
 package io.muster.node.status;
 
+import io.muster.node.time.RunTimeout;
+
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,7 +15,11 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
@@ -32,6 +38,14 @@ import javax.net.ssl.SSLContext;
 public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext trustOrNull, int replyBytesMax)
 {
     private static final int PART_BYTES = 4_096;
+    /** The timeout of a socket whose caller has a timeout of its own. It only frees the thread of a stalled body. */
+    private static final int ABANDONED_MS = 3_600_000;
+    private static final Executor READERS = Executors.newCachedThreadPool((work) ->
+    {
+        final Thread thread = new Thread(work, "http-reply");
+        thread.setDaemon(true);
+        return thread;
+    });
 
     /** A whole reply. The JDK drops the body of the status 401 to a POST. */
     public record HttpReply(int status, byte[] body)
@@ -78,13 +92,20 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
         throws IOException
     {
         final HttpURLConnection connection = open(url);
+        if (replyBytesMax == Integer.MAX_VALUE && url.startsWith("http:"))
+        {
+            connection.setReadTimeout(replyTimeoutMs == 0 ? 0 : Math.max(ABANDONED_MS, replyTimeoutMs));
+            write(connection, headers, bodyOrNull);
+            return replyTimeoutMs == 0 ? read(connection, () -> false, new AtomicLong()) : await(connection);
+        }
         if (replyBytesMax == Integer.MAX_VALUE)
         {
             return exchange(connection, headers, bodyOrNull, () -> false);
         }
 
         final int limitMs = connectTimeoutMs + replyTimeoutMs;
-        final CompletableFuture<Void> end = new CompletableFuture<Void>().orTimeout(limitMs, TimeUnit.MILLISECONDS);
+        final CompletableFuture<Void> end =
+            RunTimeout.failAfter(new CompletableFuture<>(), limitMs, TimeUnit.MILLISECONDS);
         end.exceptionallyAsync((late) ->
         {
             connection.disconnect();
@@ -111,6 +132,14 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
     private HttpReply exchange(final HttpURLConnection connection, final Map<String, String> headers,
         final byte[] bodyOrNull, final BooleanSupplier isLate) throws IOException
     {
+        write(connection, headers, bodyOrNull);
+        return read(connection, isLate, new AtomicLong());
+    }
+
+    private static void write(
+        final HttpURLConnection connection, final Map<String, String> headers, final byte[] bodyOrNull)
+        throws IOException
+    {
         connection.setRequestProperty("Accept", "*/*");
         headers.forEach(connection::setRequestProperty);
         if (bodyOrNull != null)
@@ -123,7 +152,52 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
                 out.write(bodyOrNull);
             }
         }
-        return read(connection, isLate);
+        connection.connect();
+    }
+
+    /**
+     * Reads a reply on another thread, for as long as its bytes arrive. A pause of the machine stops both ends of a
+     * request to a node, and the timeout of a socket would then expire before the node can reply.
+     */
+    private HttpReply await(final HttpURLConnection connection) throws IOException
+    {
+        final AtomicLong received = new AtomicLong();
+        final CompletableFuture<HttpReply> reply = new CompletableFuture<>();
+        READERS.execute(() ->
+        {
+            try
+            {
+                reply.complete(read(connection, reply::isDone, received));
+            }
+            catch (final Throwable ex)
+            {
+                reply.completeExceptionally(ex);
+            }
+        });
+        try
+        {
+            for (long seen = -1; received.get() > seen;)
+            {
+                seen = received.get();
+                final HttpReply whole =
+                    RunTimeout.completeAfter(reply.copy(), null, replyTimeoutMs, TimeUnit.MILLISECONDS).join();
+                if (whole != null)
+                {
+                    return whole;
+                }
+            }
+        }
+        catch (final CompletionException ex)
+        {
+            if (ex.getCause() instanceof IOException failure)
+            {
+                throw failure;
+            }
+            throw ex;
+        }
+        reply.cancel(false);
+        READERS.execute(connection::disconnect);
+        throw new SocketTimeoutException("Read timed out");
     }
 
     /** Only encrypted requests use the proxy of the JVM, since the others would show it their tokens. */
@@ -142,7 +216,8 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
         return connection;
     }
 
-    private HttpReply read(final HttpURLConnection connection, final BooleanSupplier isLate) throws IOException
+    private HttpReply read(final HttpURLConnection connection, final BooleanSupplier isLate, final AtomicLong received)
+        throws IOException
     {
         final int status = connection.getResponseCode();
         try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST ?
@@ -158,6 +233,7 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
                     throw new IOException("the reply is longer than " + replyBytesMax + " bytes");
                 }
                 body.write(part, 0, length);
+                received.addAndGet(length);
             }
             if (isLate.getAsBoolean() || in != null && body.size() < connection.getContentLengthLong())
             {

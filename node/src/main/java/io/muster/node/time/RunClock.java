@@ -23,6 +23,9 @@ public final class RunClock implements NanoClock
     /** The distance of the limit, and so the longest part of a pause that counts. */
     static final long LEAD_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
+    /** A shorter pause makes no timeout of a socket or a library expire. */
+    private static final long HARMFUL_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+
     private final NanoClock system;
     private volatile long pausedNs;
     private volatile long limitNs;
@@ -57,10 +60,27 @@ public final class RunClock implements NanoClock
         return skipsPauses;
     }
 
-    /** Returns the time that the clock has left out so far. */
+    /** Returns the time that the clock has left out so far, with a pause that the watch has not noticed yet. */
     public long pausedNs()
     {
-        return pausedNs;
+        return skipsPauses ? Math.max(pausedNs, system.nanoTime() - limitNs) : 0;
+    }
+
+    /**
+     * True if a lone server has paused since an earlier time, or is starved. The timeouts of sockets and of other
+     * processes count that time, so work that has failed meanwhile deserves another attempt.
+     *
+     * @param earlierPausedNs the result of {@link #pausedNs} before the work.
+     */
+    public boolean wasHeldUp(final long earlierPausedNs)
+    {
+        return isStarved || pausedNs() - earlierPausedNs >= HARMFUL_PAUSE_NS;
+    }
+
+    /** Returns the present length of a wait whose end would cost a player something. */
+    public long stretch(final long waitNs)
+    {
+        return isStarved ? STARVED_SLOWDOWN * waitNs : waitNs;
     }
 
     /** True while a lone server gets a small part of the processor time that it needs, and just after a pause. */

@@ -16,6 +16,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -92,6 +93,32 @@ class HttpCallerTest
 
             assertThrows(SocketTimeoutException.class, () -> HttpCaller.of(500).withReplyBytesMax(1 << 20)
                 .send("http://127.0.0.1:" + listener.getLocalPort(), Map.of(), null));
+        }
+    }
+
+    @Test
+    void shouldReadTheReplyOfANode() throws IOException
+    {
+        final String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/409";
+
+        assertEquals(100_000, HttpCaller.of(60_000).send(url, Map.of(), new byte[100_000]).body().length);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "", "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf" })
+    void shouldGiveUpOnANodeThatStalls(final String beginning) throws IOException
+    {
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
+        {
+            final CompletableFuture<SocketTimeoutException> failure = CompletableFuture.supplyAsync(() -> assertThrows(
+                SocketTimeoutException.class, () -> HttpCaller.of(60_000).withReplyTimeout(50)
+                .send("http://127.0.0.1:" + listener.getLocalPort(), Map.of(), null)));
+            try (Socket socket = listener.accept())
+            {
+                socket.getOutputStream().write(beginning.getBytes(StandardCharsets.US_ASCII));
+
+                assertEquals("Read timed out", failure.join().getMessage());
+            }
         }
     }
 

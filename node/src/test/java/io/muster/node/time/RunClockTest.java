@@ -60,6 +60,31 @@ class RunClockTest
     }
 
     @Test
+    void shouldReportAPauseToFailedWorkBeforeTheWatchRuns()
+    {
+        run(1);
+        final long pausedNs = clock.pausedNs();
+        stop(900);
+        assertFalse(clock.wasHeldUp(pausedNs));
+
+        system.advance(SECONDS.toNanos(12));
+        assertTrue(clock.wasHeldUp(pausedNs));
+        run(7);
+        assertFalse(clock.wasHeldUp(clock.pausedNs()));
+    }
+
+    @Test
+    void shouldStretchAWaitOnlyWhileItIsStarved()
+    {
+        assertEquals(3, clock.stretch(3));
+        isAgentStarved = true;
+        run(3);
+
+        assertEquals(30, clock.stretch(3));
+        assertTrue(clock.wasHeldUp(clock.pausedNs()));
+    }
+
+    @Test
     void shouldNotBeStarvedByOneGarbageCollection()
     {
         run(1);

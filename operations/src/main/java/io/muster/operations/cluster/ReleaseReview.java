@@ -6,6 +6,7 @@ import io.muster.codecs.Capability;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.thread.DaemonThreads;
+import io.muster.node.time.RunTimeout;
 import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.world.WorldCalls;
 import io.muster.operations.local.LocalCluster;
@@ -193,8 +194,9 @@ final class ReleaseReview
         final ExecutorService thread = DaemonThreads.scheduled("shape-history");
         try
         {
-            history = CompletableFuture.supplyAsync(() -> new ShapeHistory(world.shapeHistory()), thread)
-                .orTimeout(seconds, TimeUnit.SECONDS).join();
+            history = RunTimeout.failAfter(
+                CompletableFuture.supplyAsync(() -> new ShapeHistory(world.shapeHistory()), thread),
+                seconds, TimeUnit.SECONDS).join();
             isHistoryRead = true;
         }
         catch (final CompletionException ex)

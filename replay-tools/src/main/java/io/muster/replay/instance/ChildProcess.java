@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.time.RunTimeout;
 import io.muster.operations.local.JvmCommandLine;
 import org.agrona.IoUtil;
 
@@ -65,7 +66,8 @@ final class ChildProcess
     /** Returns a timer that kills the process, unless the timer is completed before. */
     CompletableFuture<Void> killAfter(final long seconds)
     {
-        final CompletableFuture<Void> timer = new CompletableFuture<Void>().orTimeout(seconds, TimeUnit.SECONDS);
+        final CompletableFuture<Void> timer =
+            RunTimeout.failAfter(new CompletableFuture<>(), seconds, TimeUnit.SECONDS);
         timer.exceptionally((timeout) ->
         {
             kill();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.node.time.RunClock;
 
 import java.io.IOException;
 import java.net.URI;
@@ -92,7 +93,7 @@ final class ServiceRequests
         final HttpReply reply;
         try
         {
-            reply = HTTP.send(url, Map.of("Accept", "application/json"), null);
+            reply = send(url);
             if (reply.isOk())
             {
                 return JSON.readTree(reply.body());
@@ -103,5 +104,24 @@ final class ServiceRequests
             throw new IOException("no valid reply (" + ex.getClass().getSimpleName() + ")");
         }
         throw new IOException("HTTP status " + reply.status());
+    }
+
+    /** A login must not fail because the server did not run during its request. */
+    private static HttpReply send(final String url) throws IOException
+    {
+        final Map<String, String> headers = Map.of("Accept", "application/json");
+        final long pausedNs = RunClock.INSTANCE.pausedNs();
+        try
+        {
+            return HTTP.send(url, headers, null);
+        }
+        catch (final IOException ex)
+        {
+            if (!RunClock.INSTANCE.wasHeldUp(pausedNs))
+            {
+                throw ex;
+            }
+            return HTTP.send(url, headers, null);
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.muster.codecs.Capability;
 import io.muster.codecs.DefineAssetEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.AssetIds;
+import io.muster.node.time.RunTimeout;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.RecordSearch;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -78,7 +79,7 @@ public final class Assets
         commands.put(commandId, reply);
         outbox.command((buffer, header) -> new DefineAssetEncoder().wrapAndApplyHeader(buffer, 0, header)
             .commandId(commandId).isTradable(isTradable ? BooleanType.TRUE : BooleanType.FALSE).asset(asset).limit());
-        return reply.completeOnTimeout(RefusalCode.MASTER_UNAVAILABLE, REPLY_WAIT_S, TimeUnit.SECONDS)
+        return RunTimeout.completeAfter(reply, RefusalCode.MASTER_UNAVAILABLE, REPLY_WAIT_S, TimeUnit.SECONDS)
             .whenComplete((code, error) -> commands.remove(commandId));
     }
 

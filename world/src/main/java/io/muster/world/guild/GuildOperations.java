@@ -21,6 +21,7 @@ import io.muster.codecs.guild.GuildPermissions;
 import io.muster.codecs.world.NameKey;
 import io.muster.node.playername.CheckedName;
 import io.muster.node.playername.NameRules;
+import io.muster.node.time.RunTimeout;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.ListEntry;
@@ -186,7 +187,7 @@ public final class GuildOperations
         final CompletableFuture<RefusalCode> reply = new CompletableFuture<>();
         commands.put(commandId, reply);
         outbox.command(commandOf.apply(commandId));
-        return reply.completeOnTimeout(RefusalCode.MASTER_UNAVAILABLE, REPLY_WAIT_S, TimeUnit.SECONDS)
+        return RunTimeout.completeAfter(reply, RefusalCode.MASTER_UNAVAILABLE, REPLY_WAIT_S, TimeUnit.SECONDS)
             .whenComplete((code, error) -> commands.remove(commandId));
     }
 

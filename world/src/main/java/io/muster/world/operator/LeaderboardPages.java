@@ -17,6 +17,7 @@ import io.muster.codecs.leaderboard.SeasonRewards;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.UnitParser;
+import io.muster.node.time.RunTimeout;
 import io.muster.world.account.Account;
 import io.muster.world.account.AccountOperations;
 import io.muster.world.account.AccountState;
@@ -221,7 +222,7 @@ public record LeaderboardPages(
     {
         try
         {
-            return result.orTimeout(WAIT_S, TimeUnit.SECONDS).join();
+            return RunTimeout.failAfter(result, WAIT_S, TimeUnit.SECONDS).join();
         }
         catch (final CompletionException ex)
         {

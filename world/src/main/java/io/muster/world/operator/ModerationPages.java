@@ -8,6 +8,7 @@ import io.muster.codecs.NameStringEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.ChatChannels;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.time.RunTimeout;
 import io.muster.world.account.AccountOperations;
 import io.muster.world.chat.Chat;
 import io.muster.world.chat.ChatEntry;
@@ -151,7 +152,7 @@ public final class ModerationPages
 
     private static int changedBy(final CompletableFuture<MuteCommands.MuteOutcome> reply)
     {
-        final MuteCommands.MuteOutcome outcome = reply.completeOnTimeout(null, WAIT_S, TimeUnit.SECONDS).join();
+        final MuteCommands.MuteOutcome outcome = RunTimeout.completeAfter(reply, null, WAIT_S, TimeUnit.SECONDS).join();
         if (outcome == null)
         {
             throw ErrorCode.WORLD_NODES_SILENT.exception(

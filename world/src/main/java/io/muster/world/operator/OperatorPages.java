@@ -10,6 +10,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer.PageRequest;
 import io.muster.node.status.StatusPage;
+import io.muster.node.time.RunTimeout;
 import io.muster.world.account.AccountRefusal;
 import io.muster.world.link.ReadRefusal;
 
@@ -110,7 +111,7 @@ public final class OperatorPages
     {
         try
         {
-            return result.copy().orTimeout(WAIT_S, TimeUnit.SECONDS).join();
+            return RunTimeout.failAfter(result.copy(), WAIT_S, TimeUnit.SECONDS).join();
         }
         catch (final CompletionException ex)
         {

@@ -7,6 +7,7 @@ import io.muster.codecs.Trigger;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.game.limit.CallRules;
+import io.muster.node.time.RunClock;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.link.RecordSearch;
 import io.muster.world.store.Change;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -34,7 +36,7 @@ final class Execution
     private static final int RUNS_MAX = 64;
 
     /** The time for which a call waits for the last writes of a seat that has ended. */
-    private static final long SEAT_WAIT_MS = 3_000;
+    private static final long SEAT_WAIT_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long PAUSE_MS = 50;
 
     /** The reply for work that was done, replaced or cancelled since it was read. */
@@ -51,6 +53,7 @@ final class Execution
     private final ServiceParts parts;
     private final Draws draws;
     private final Wants wants;
+    private final long beganNs;
 
     private List<Change> unfinished = List.of();
     private int runs;
@@ -65,6 +68,7 @@ final class Execution
         id = parts.environment.nextId();
         draws = new Draws(parts, request);
         timeMs = parts.nowMs();
+        beganNs = parts.pauses.nowNs();
         final Catalog.Method method = parts.catalog.find(request.trigger(), request.name());
         label = method == null ? CallStatistics.UNKNOWN : method.label();
         wants = new Wants(parts, request, label);
@@ -80,7 +84,6 @@ final class Execution
     /** The future never fails. */
     CompletableFuture<Reply> start()
     {
-        final long beganNs = parts.pauses.nowNs();
         return Futures.DONE.thenCompose((ignored) -> read())
             .exceptionally((error) -> Reply.of(ReadRefusal.codeOf(error, RefusalCode.STORE_REJECTED)))
             .thenApply((reply) ->
@@ -224,7 +227,8 @@ final class Execution
         {
             return afterConflict();
         }
-        if (code == RefusalCode.DOCUMENT_IN_PLAY && parts.nowMs() - timeMs < SEAT_WAIT_MS)
+        if (code == RefusalCode.DOCUMENT_IN_PLAY &&
+            parts.pauses.nowNs() - beganNs < RunClock.INSTANCE.stretch(SEAT_WAIT_NS))
         {
             return (isUnseated ? Futures.of(false) : isSeated()).thenCompose((isSeated) ->
             {

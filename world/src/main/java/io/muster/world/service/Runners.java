@@ -3,6 +3,7 @@ package io.muster.world.service;
 import io.muster.codecs.CallRanDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.match.TextHash;
+import io.muster.node.time.RunClock;
 import io.muster.world.link.Outbox;
 
 import java.util.Comparator;
@@ -127,18 +128,20 @@ final class Runners
         sent.values().stream().filter((it) -> it.nodeId == nodeId).forEach(this::send);
     }
 
-    void poll(final long nowNs)
+    /** @param isStarved true while the server lacks processor time, so that the game node gives a run more time. */
+    void poll(final long nowNs, final boolean isStarved)
     {
         if (Math.abs(nowNs - scanNs) >= SCAN_NS)
         {
             scanNs = nowNs;
-            repeatAndTakeExpired(nowNs).forEach((it) -> it.result.complete(Run.refused(RefusalCode.SERVICES_AWAY)));
+            repeatAndTakeExpired(nowNs, isStarved ? RunClock.STARVED_SLOWDOWN * WAIT_NS : WAIT_NS)
+                .forEach((it) -> it.result.complete(Run.refused(RefusalCode.SERVICES_AWAY)));
         }
     }
 
-    private synchronized List<Sent> repeatAndTakeExpired(final long nowNs)
+    private synchronized List<Sent> repeatAndTakeExpired(final long nowNs, final long waitNs)
     {
-        final List<Sent> expired = sent.values().stream().filter((it) -> nowNs - it.beganNs >= WAIT_NS).toList();
+        final List<Sent> expired = sent.values().stream().filter((it) -> nowNs - it.beganNs >= waitNs).toList();
         expired.forEach((it) -> sent.remove(it.id));
         for (final Sent run : sent.values())
         {

@@ -14,6 +14,7 @@ import io.muster.codecs.ServicesOfferedDecoder;
 import io.muster.codecs.Trigger;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.node.time.RunClock;
 import io.muster.world.debt.Debts;
 import io.muster.world.leaderboard.LeaderboardChanges;
 import io.muster.world.link.Caller;
@@ -100,7 +101,7 @@ public final class Services
     public int poll(final long nowNs, final boolean isSearcher)
     {
         final int ended = parts.pauses.poll(nowNs);
-        parts.runners.poll(nowNs);
+        parts.runners.poll(nowNs, RunClock.INSTANCE.isStarved());
         if (isAccepted && parts.outbox.rules().has(Capability.SERVICES))
         {
             parts.catalog.poll(nowNs);

@@ -5,6 +5,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import io.muster.node.disk.FileIdentity;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.time.RunClock;
 import io.muster.world.sql.DatabaseException.Failure;
 
 import java.sql.Connection;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
@@ -195,8 +197,15 @@ public final class SqlDatabase implements AutoCloseable
 
     private <T> T attempt(final boolean isWrite, final Work<T> work)
     {
+        return attempt(isWrite, work, RunClock.INSTANCE::wasHeldUp);
+    }
+
+    /** The timeouts of the pool, the driver and PostgreSQL count a pause, which is no outage of the database. */
+    <T> T attempt(final boolean isWrite, final Work<T> work, final LongPredicate wasHeldUp)
+    {
         for (int attempt = 1; true; attempt++)
         {
+            final long pausedNs = RunClock.INSTANCE.pausedNs();
             try (Connection connection = pool().getConnection())
             {
                 hasConnected = true;
@@ -208,7 +217,8 @@ public final class SqlDatabase implements AutoCloseable
                 // The first connection of a process loads the driver and TLS, and may take longer without any failure.
                 final boolean isConnecting =
                     !hasConnected && ex instanceof SQLTransientConnectionException && ex.getCause() == null;
-                if (error.failure() != Failure.CONTENDED && !isConnecting || attempt == ATTEMPTS_MAX)
+                final boolean isLate = error.failure() == Failure.AWAY && wasHeldUp.test(pausedNs);
+                if (error.failure() != Failure.CONTENDED && !isConnecting && !isLate || attempt == ATTEMPTS_MAX)
                 {
                     throw dropConnectionsAfter(error);
                 }

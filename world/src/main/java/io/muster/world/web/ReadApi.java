@@ -8,6 +8,7 @@ import io.muster.node.limit.KeyedRateLimit;
 import io.muster.node.limit.RateLimit;
 import io.muster.node.log.NodeLog;
 import io.muster.node.status.Counters;
+import io.muster.node.time.RunTimeout;
 import io.muster.world.link.ReadRefusal;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -106,11 +107,12 @@ final class ReadApi
         {
             throw ErrorCode.READ_UNAVAILABLE.exception("too many reads are running");
         }
-        return CompletableFuture.completedFuture(call).thenCompose(operations.get(call.operation())::read)
+        final CompletableFuture<ReadReply> reply = CompletableFuture.completedFuture(call)
+            .thenCompose(operations.get(call.operation())::read)
             .whenComplete((result, error) -> permits.release())
             .thenApply((result) -> ReadReply.of(result)
-            .with("Cache-Control", "public, max-age=" + TimeUnit.NANOSECONDS.toSeconds(settings.cacheNs)))
-            .orTimeout(READ_TIMEOUT_S, TimeUnit.SECONDS);
+            .with("Cache-Control", "public, max-age=" + TimeUnit.NANOSECONDS.toSeconds(settings.cacheNs)));
+        return RunTimeout.failAfter(reply, READ_TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     /** A proxy that compresses a reply makes its ETag weak, so the prefix W/ is ignored. */

@@ -1,5 +1,6 @@
 package io.muster.world.web;
 
+import io.muster.node.time.RunClock;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -65,7 +66,18 @@ final class ReadConnection extends SimpleChannelInboundHandler<HttpObject>
         {
             deadline.cancel(false);
         }
-        deadline = context.executor().schedule(() -> context.close(), afterNs, TimeUnit.NANOSECONDS);
+        final long pausedNs = RunClock.INSTANCE.pausedNs();
+        deadline = context.executor().schedule(() ->
+        {
+            if (RunClock.INSTANCE.wasHeldUp(pausedNs) && !waiting.isEmpty())
+            {
+                startDeadline(context, afterNs);
+            }
+            else
+            {
+                context.close();
+            }
+        }, afterNs, TimeUnit.NANOSECONDS);
     }
 
     @Override

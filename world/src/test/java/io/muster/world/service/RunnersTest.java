@@ -17,10 +17,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RunnersTest
 {
@@ -78,9 +81,20 @@ class RunnersTest
         assertEquals(NODES, Set.copyOf(receivers()));
     }
 
-    private static void run(final Runners node, final long accountId)
+    @Test
+    void shouldWaitTenTimesAsLongForARunOfAStarvedServer()
     {
-        node.run(Request.of(accountId, Trigger.CHAT, "\"hello\""), (requestId) -> (buffer, header) -> 0);
+        final CompletableFuture<Run> result = run(runners, 1);
+
+        runners.poll(TimeUnit.SECONDS.toNanos(79), true);
+        assertFalse(result.isDone());
+        runners.poll(TimeUnit.SECONDS.toNanos(80), true);
+        assertTrue(result.isDone());
+    }
+
+    private static CompletableFuture<Run> run(final Runners node, final long accountId)
+    {
+        return node.run(Request.of(accountId, Trigger.CHAT, "\"hello\""), (requestId) -> (buffer, header) -> 0);
     }
 
     private void advance(final Runnable eachSecond)
@@ -88,7 +102,7 @@ class RunnersTest
         for (int second = 1; second <= 7; second++)
         {
             pauses.poll(TimeUnit.SECONDS.toNanos(second));
-            runners.poll(pauses.nowNs());
+            runners.poll(pauses.nowNs(), false);
             eachSecond.run();
         }
     }

@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -54,6 +56,24 @@ class SqlDatabaseTest
 
         assertEquals(DatabaseException.Failure.DUPLICATE_KEY, error.failure());
         assertEquals(List.of(1L), database.read((sql) -> sql.list("SELECT id FROM things", (row) -> row.getLong(1))));
+    }
+
+    @Test
+    void shouldRepeatATransactionThatHasTimedOutOnlyAfterAPause()
+    {
+        final AtomicInteger attempts = new AtomicInteger();
+        final SqlDatabase.Work<Integer> work = (sql) ->
+        {
+            sql.update("INSERT INTO things (id) VALUES (2)");
+            if (attempts.incrementAndGet() < 3)
+            {
+                throw new SQLException("Read timed out", "08006");
+            }
+            return attempts.get();
+        };
+
+        assertThrows(DatabaseException.class, () -> database.attempt(true, work, (pausedNs) -> false));
+        assertEquals(3, database.attempt(true, work, (pausedNs) -> true));
     }
 
     @Test
