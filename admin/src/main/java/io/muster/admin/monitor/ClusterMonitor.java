@@ -5,6 +5,7 @@ import io.muster.node.alert.AlertKind;
 import io.muster.node.alert.NodeAlerts;
 import io.muster.node.error.CodedException;
 import io.muster.node.metrics.MetricsText;
+import io.muster.node.thread.DaemonThreads;
 import io.muster.operations.find.Replicas;
 import io.muster.operations.local.HostsFile;
 import io.muster.operations.local.LocalCluster;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,8 +32,7 @@ public final class ClusterMonitor implements AutoCloseable
 {
     private static final int UNWATCHED_INTERVAL_S = 10;
 
-    private final ScheduledExecutorService thread =
-        Executors.newSingleThreadScheduledExecutor((task) -> new Thread(task, "monitor"));
+    private final ScheduledExecutorService thread = DaemonThreads.scheduled("monitor");
     private final OperationCounts operations = new OperationCounts();
     private final ClusterReader reader = new ClusterReader(operations);
     private final RateSampler sampler = new RateSampler();

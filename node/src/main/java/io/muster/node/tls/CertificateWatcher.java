@@ -5,6 +5,7 @@ import io.muster.node.alert.NodeAlerts;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.metrics.MetricsText;
+import io.muster.node.thread.DaemonThreads;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -112,12 +112,7 @@ public final class CertificateWatcher<C> implements AutoCloseable
     {
         if (isEnabled())
         {
-            thread = Executors.newSingleThreadScheduledExecutor((work) ->
-            {
-                final Thread watcher = new Thread(work, "certificate");
-                watcher.setDaemon(true);
-                return watcher;
-            });
+            thread = DaemonThreads.scheduled("certificate");
             thread.scheduleWithFixedDelay(() ->
             {
                 if (check())
