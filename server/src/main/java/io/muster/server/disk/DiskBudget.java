@@ -5,6 +5,7 @@ import io.muster.node.alert.NodeAlerts;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.thread.DaemonThreads;
+import io.muster.node.version.VersionFile;
 import io.muster.replay.backup.StoreFiles;
 
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -60,6 +62,9 @@ public final class DiskBudget implements AutoCloseable
 
     private long dueMs = Long.MIN_VALUE;
     private boolean hasDropped;
+    /** The files of versions and the presence of a backup, at the last check. */
+    private long deployedBytes;
+    private boolean hasBackup;
     /** The last failure that was logged. */
     private String failure;
 
@@ -168,6 +173,7 @@ public final class DiskBudget implements AutoCloseable
     {
         final List<String> facts = new ArrayList<>();
         final List<String> problems = new ArrayList<>();
+        final boolean isStep = noteStep();
         dueBytes.clear();
         budgets().forEach((name, budget) -> attempt(() ->
         {
@@ -179,8 +185,8 @@ public final class DiskBudget implements AutoCloseable
             final long spare = budget.expendableBytes() - neededBytes(budget);
             final long room = budget.roomBytes();
             final long left = room + spare;
-            final Growth own = sample(name, nowMs, spare - used);
-            final Growth ofVolume = sample(name + " with other programs", nowMs, left);
+            final Growth own = sample(name, nowMs, spare - used, isStep);
+            final Growth ofVolume = sample(name + " with other programs", nowMs, left, isStep);
             dueMs = own.historyMs() < YOUNG_MS ? nowMs + Growth.SAMPLE_MS_MIN : dueMs;
 
             // Other programs write in bursts, so their files count only over a long time.
@@ -200,10 +206,26 @@ public final class DiskBudget implements AutoCloseable
         alerts.set(AlertKind.DISK_RUNS_OUT, problems.isEmpty() ? null : String.join(" ", problems));
     }
 
-    private Growth sample(final String name, final long nowMs, final long roomBytes)
+    /**
+     * True during a deployment, and after the first backup. On a new server these two steps fill most of the history,
+     * and its forecast would raise an alert on any disk.
+     */
+    private boolean noteStep()
+    {
+        final long bytesBefore = deployedBytes;
+        final boolean hadBackup = hasBackup;
+        deployedBytes = FileSizes.of(Stream.of(Objects.requireNonNullElse(settings.data.toFile().list(), new String[0]))
+            .filter((name) -> name.matches("master-\\d+|build|pages|page-cache|tmp"))
+            .map((name) -> settings.data.resolve(name).resolve(name.startsWith("master") ? VersionFile.FOLDER : ""))
+            .toList());
+        attempt(() -> hasBackup = backups.count() > 0);
+        return deployedBytes != bytesBefore || hasBackup != hadBackup;
+    }
+
+    private Growth sample(final String name, final long nowMs, final long roomBytes, final boolean isStep)
     {
         final Growth growth = growths.computeIfAbsent(name, (it) -> new Growth(state.getOrDefault(it, "")));
-        if (growth.add(nowMs, roomBytes))
+        if (growth.add(nowMs, roomBytes, isStep))
         {
             save(name, growth.toText());
         }

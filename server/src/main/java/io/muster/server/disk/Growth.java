@@ -12,7 +12,7 @@ import java.util.stream.LongStream;
  * <p>
  * The history has durations and differences, and no dates or totals. So a step of the clock, the time between two runs
  * and a budget that was changed between them are no part of it. A few of the largest differences in each direction
- * count only as much as the next largest: a deployment or a larger disk happens once, and is no trend.
+ * count only as much as the next largest: an import or a larger disk happens once, and is no trend.
  */
 final class Growth
 {
@@ -30,6 +30,7 @@ final class Growth
     private boolean hasBegun;
     private long beginMs;
     private long beginBytes;
+    private long lastBytes;
 
     private record Sample(long ms, long bytes)
     {
@@ -50,11 +51,14 @@ final class Growth
     /**
      * Notes the present room.
      *
-     * @param nowMs of a monotonic clock.
+     * @param nowMs  of a monotonic clock.
+     * @param isStep true if the change since the last call is known to be no trend.
      * @return true if the history has changed.
      */
-    boolean add(final long nowMs, final long roomBytes)
+    boolean add(final long nowMs, final long roomBytes, final boolean isStep)
     {
+        beginBytes += isStep ? roomBytes - lastBytes : 0;
+        lastBytes = roomBytes;
         final long sampleMs = Math.max(SAMPLE_MS_MIN, Math.min(SAMPLE_MS_MAX, historyMs() / SAMPLE_DIVISOR));
         final boolean isComplete = hasBegun && nowMs - beginMs >= sampleMs;
         if (isComplete)

@@ -209,6 +209,19 @@ class DiskBudgetTest
     }
 
     @Test
+    void shouldNotTakeTheFirstDeploymentOfANewServerForGrowth() throws Exception
+    {
+        final DiskBudget budget = open();
+        for (int minute = 0; minute < 8; minute++)
+        {
+            file(data.resolve("master-0/versions/content/asset"), 30 * minute);
+            budget.poll(minute * 60_000L);
+
+            assertEquals("", alerts.text(AlertKind.DISK_RUNS_OUT).orElse(""));
+        }
+    }
+
+    @Test
     void shouldCountTheGrowthOfOtherProgramsOnlyAfterADay()
     {
         final DiskBudget budget = open();

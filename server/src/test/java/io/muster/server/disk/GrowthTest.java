@@ -47,7 +47,7 @@ class GrowthTest
         for (long minute = 0; minute <= minutes; minute++)
         {
             room -= bytesOfMinute.applyAsLong(minute);
-            growth.add(minute * MINUTE_MS, room);
+            growth.add(minute * MINUTE_MS, room, false);
         }
         return growth;
     }
