@@ -133,7 +133,16 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
         final byte[] bodyOrNull, final BooleanSupplier isLate) throws IOException
     {
         write(connection, headers, bodyOrNull);
-        return read(connection, isLate, new AtomicLong());
+        try
+        {
+            return read(connection, isLate, new AtomicLong());
+        }
+        catch (final SocketTimeoutException ex)
+        {
+            // So a caller knows that the receiver may have the body.
+            ex.bytesTransferred = bodyOrNull == null ? 0 : bodyOrNull.length;
+            throw ex;
+        }
     }
 
     private static void write(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.status.HttpCaller;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -20,16 +21,20 @@ import static io.muster.node.text.PlainJson.JSON;
  */
 final class AlertWebhook implements AlertChannel
 {
-    private static final HttpCaller HTTP = HttpCaller.of(10_000).withReplyBytesMax(1 << 20);
+    private static final HttpCaller HTTP = HttpCaller.of(10_000).withReplyTimeout(30_000).withReplyBytesMax(1 << 20);
     private static final int DISCORD_SUPPRESS_EMBEDS = 4;
 
     private final String url;
+    private final HttpCaller http;
     /** The headers but the first make ntfy show two fields instead of the whole object. */
     private final Map<String, String> headers = new HashMap<>(Map.of(
         "Content-Type", "application/json", "X-Template", "yes", "X-Title", "{{.title}}", "X-Message", "{{.message}}"));
+    /** The title of the message that the receiver has left without a reply, or null. */
+    private String unanswered;
 
-    private AlertWebhook(final URI address)
+    AlertWebhook(final URI address, final HttpCaller http)
     {
+        this.http = http;
         url = address.toASCIIString();
         if (address.getUserInfo() != null)
         {
@@ -44,7 +49,7 @@ final class AlertWebhook implements AlertChannel
         try
         {
             return Optional.of(new URI(text)).filter((address) -> text.matches("https?://[^/?#]+.*") &&
-                address.getPort() <= Character.MAX_VALUE).map(AlertWebhook::new);
+                address.getPort() <= Character.MAX_VALUE).map((address) -> new AlertWebhook(address, HTTP));
         }
         catch (final URISyntaxException withTheSecret)
         {
@@ -58,13 +63,23 @@ final class AlertWebhook implements AlertChannel
         final int status;
         try
         {
-            status = HTTP.send(url, headers, JSON.writeValueAsBytes(bodyOf(notification))).status();
+            status = http.send(url, headers, JSON.writeValueAsBytes(bodyOf(notification))).status();
         }
         catch (final IOException | RuntimeException ex)
         {
+            if (ex instanceof SocketTimeoutException late && late.bytesTransferred > 0)
+            {
+                // A receiver that always replies too late would get this message for ever, and none of the later ones.
+                unanswered = notification.title().equals(unanswered) ? null : notification.title();
+                if (unanswered == null)
+                {
+                    return;
+                }
+            }
             // The message of the exception may contain the address.
             throw new IOException("no reply: " + ex.getClass().getSimpleName());
         }
+        unanswered = null;
         if (status / 100 != 2)
         {
             throw new IOException("the reply has the status " + status);
