@@ -41,6 +41,8 @@ final class BackupSchedule implements AutoCloseable
     /** A command that hangs is ended after this time, since it would prevent all later backups. */
     private static final long COMMAND_HOURS_MAX = 12;
     private static final long LOG_MS_MAX = 5_000;
+    /** The exit status after SIGKILL. */
+    private static final int KILLED = 137;
 
     final DiskBudget budget;
 
@@ -222,7 +224,8 @@ final class BackupSchedule implements AutoCloseable
                 }
                 logger.join(LOG_MS_MAX);
                 return process.exitValue() == 0 ? null : name + " has ended with the status " + process.exitValue() +
-                    Objects.requireNonNullElse(error.get(), "");
+                    Objects.requireNonNullElse(error.get(), process.exitValue() != KILLED ? "" :
+                    ": it was killed, as the kernel does when the machine has too little memory");
             }
             finally
             {
