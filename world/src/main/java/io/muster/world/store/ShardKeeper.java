@@ -2,6 +2,7 @@ package io.muster.world.store;
 
 import io.muster.codecs.world.SlotTable;
 import io.muster.node.error.CodedException;
+import io.muster.node.time.SettledClock;
 import io.muster.world.sql.DatabaseException;
 
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,6 +23,7 @@ final class ShardKeeper implements Runnable
 
     private final DatabaseStore store;
     private final Shard shard;
+    private final SettledClock purgeClock;
 
     private long revision = -1;
     private long revisionSinceNs;
@@ -32,6 +34,7 @@ final class ShardKeeper implements Runnable
     {
         this.store = store;
         this.shard = shard;
+        purgeClock = new SettledClock(store.clock);
     }
 
     /**
@@ -88,7 +91,7 @@ final class ShardKeeper implements Runnable
             shard.endPartialOutage();
             if (++periods % PURGE_PERIODS == 0)
             {
-                shard.backend.purge(periods / PURGE_PERIODS & SlotTable.SLOTS - 1, store.clock.time());
+                shard.backend.purge(periods / PURGE_PERIODS & SlotTable.SLOTS - 1, purgeClock.time());
             }
             if (id != 0)
             {

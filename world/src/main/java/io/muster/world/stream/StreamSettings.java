@@ -3,6 +3,7 @@ package io.muster.world.stream;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.SecretFile;
 import io.muster.node.settings.Settings;
+import io.muster.node.time.SettledClock;
 import org.agrona.concurrent.EpochClock;
 
 import java.net.URI;
@@ -96,8 +97,8 @@ public final class StreamSettings
         final List<EventSink> sinks = new ArrayList<>();
         if (!directory.isEmpty())
         {
-            sinks.add(new FileSink(
-                Path.of(directory).toAbsolutePath(), nodeId, TimeUnit.NANOSECONDS.toMillis(keptNs), clock));
+            sinks.add(new FileSink(Path.of(directory).toAbsolutePath(), nodeId, TimeUnit.NANOSECONDS.toMillis(keptNs),
+                new SettledClock(clock)));
         }
 
         if (webhook != null)
