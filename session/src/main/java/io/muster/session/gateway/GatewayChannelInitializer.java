@@ -27,7 +27,8 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
     /** Proxies send at most a few hundred bytes of extensions. */
     private static final int PROXY_EXTENSIONS_BYTES_MAX = 2_048;
 
-    private static final int HTTP_LINE_BYTES_MAX = 2048;
+    /** As in the usual proxies. A provider of logins returns to the page with a query of several KiB. */
+    private static final int HTTP_LINE_BYTES_MAX = 8 * 1024;
     /** Browsers send the cookies of the whole domain, which may take more than 8 KiB. */
     private static final int HTTP_HEADER_BYTES_MAX = 32 * 1024;
     private static final int HTTP_BODY_BYTES_MAX = 1024;

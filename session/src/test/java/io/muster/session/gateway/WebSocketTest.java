@@ -94,6 +94,17 @@ class WebSocketTest
     }
 
     @Test
+    void shouldAcceptARequestWithALongQuery()
+    {
+        final URI address = URI.create("ws://127.0.0.1:" + fixture.gateway.webSocketPort() + "/?" + "x".repeat(8_000));
+        final WebSocket socket = HttpClient.newHttpClient().newWebSocketBuilder()
+            .buildAsync(address, new RecordingWebSocketListener()).join();
+        send(socket, PlayerFrameEncoder.checkIn(1));
+
+        expectMessage(SessionNodesDecoder.TEMPLATE_ID);
+    }
+
+    @Test
     void shouldAcceptAFragmentedMessage()
     {
         final WebSocket socket = connect();
