@@ -1,9 +1,14 @@
 package io.muster.server.page;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 
 import java.io.IOException;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The addresses that no file has, and that the page's script interprets, such as {@code /room/k7xq2m}. An index is the
@@ -13,6 +18,13 @@ final class DeepLinks
 {
     /** A longer path is no deep link. Each of its directories costs a search on the disk. */
     private static final int DIRECTORIES_MAX = 16;
+
+    private static final String REFERRER_POLICY = "Referrer-Policy";
+    /** For each policy that hides the path from the page's own server, one that differs only for that server. */
+    private static final Map<String, String> OPEN_POLICIES = Map.of(
+        "no-referrer", "same-origin",
+        "origin", "origin-when-cross-origin",
+        "strict-origin", "strict-origin-when-cross-origin");
 
     private DeepLinks()
     {
@@ -48,6 +60,17 @@ final class DeepLinks
             directory = parentOf(directory);
         }
         return Optional.of(directory);
+    }
+
+    /** Lets a page at a deep link name that link in requests for its assets. Other sites learn no more than before. */
+    static void allowReferrer(final HttpHeaders reply)
+    {
+        if (reply.contains(REFERRER_POLICY))
+        {
+            reply.set(REFERRER_POLICY, Stream.of(reply.get(REFERRER_POLICY).toLowerCase(Locale.ROOT).split(","))
+                .map(String::strip).map((policy) -> OPEN_POLICIES.getOrDefault(policy, policy))
+                .collect(Collectors.joining(", ")));
+        }
     }
 
     /**

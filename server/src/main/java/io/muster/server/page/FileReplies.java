@@ -80,6 +80,10 @@ final class FileReplies
             .set(HttpHeaderNames.ACCEPT_RANGES, "bytes").set("X-Content-Type-Options", "nosniff");
         FileTypes.encodingOf(name).ifPresent((encoding) -> headers.set(HttpHeaderNames.CONTENT_ENCODING, encoding));
         final int ofRules = applyRules(request, page, name, headers);
+        if (!PageRequest.directoryOf(request.path()).equals(PageRequest.directoryOf(name)))
+        {
+            DeepLinks.allowReferrer(headers);
+        }
 
         final boolean isEncoded = headers.contains(HttpHeaderNames.CONTENT_ENCODING);
         final List<Sibling> siblings = isEncoded ? List.of() : siblingsOf(page, name);

@@ -23,6 +23,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -38,6 +39,8 @@ public final class PublicSite implements WebSite, AutoCloseable
     private static final String NOT_FOUND = "404.html";
     private static final String WELL_KNOWN = ".well-known/";
     private static final Pattern OF_VERSION = Pattern.compile("(?s)/versions/([0-9a-z]{12})(/.*|)");
+    /** A proxy may name the whole address in a request, as HAProxy does for those that it got by HTTP/2. */
+    private static final Pattern ORIGIN = Pattern.compile("(?i)^https?://[^/?]*/?");
     private static final Page NO_PAGE = (path) -> Optional.empty();
 
     private final ExecutorService reader = threadOf("page");
@@ -94,6 +97,7 @@ public final class PublicSite implements WebSite, AutoCloseable
         final HttpRequest request, final InetAddress caller, final Function<HttpObject, ChannelFuture> out)
     {
         final ReadApiServer api = readApi.get();
+        request.setUri(ORIGIN.matcher(request.uri()).replaceFirst("/"));
         if (!request.uri().startsWith("/v1/"))
         {
             reader.execute(() -> replyWithFile(request, out));
@@ -144,7 +148,7 @@ public final class PublicSite implements WebSite, AutoCloseable
         final Page page = ofVersion.isPresent() ? ofVersion.get() :
             named.matches() || folder.isEmpty() ? NO_PAGE : folder.get();
         final String inPage = named.matches() ? named.group(2) : path;
-        final PageRequest request = new PageRequest(http, inPage.replaceFirst("^/", ""), out);
+        final PageRequest request = new PageRequest(http, spellingIn(page, inPage.replaceFirst("^/", "")), out);
         if (!path.startsWith("/") || StrayFiles.isStray(path) || request.path().equals(HeaderRules.FILE))
         {
             replyNotFound(request);
@@ -167,6 +171,23 @@ public final class PublicSite implements WebSite, AutoCloseable
     }
 
     /**
+     * macOS stores an accented letter as two characters, and finds a file by either form. So a page that works there
+     * may request the other form than its file has.
+     */
+    private static String spellingIn(final Page page, final String path) throws IOException
+    {
+        for (final Normalizer.Form form : List.of(Normalizer.Form.NFD, Normalizer.Form.NFC))
+        {
+            final String other = Normalizer.normalize(path, form);
+            if (!other.equals(path) && page.find(path).isEmpty() && page.find(other).isPresent())
+            {
+                return other;
+            }
+        }
+        return path;
+    }
+
+    /**
      * A program that proves the ownership of a domain writes into the project's folder, whichever version is current.
      * And a browser that runs an earlier page still needs the assets of that page.
      */
@@ -185,12 +206,16 @@ public final class PublicSite implements WebSite, AutoCloseable
         return false;
     }
 
-    /** A page with a file for unknown addresses has no deep links. */
+    /** {@code /about} means {@code about.html}. A page with a file for unknown addresses has no other deep links. */
     private boolean sendForDeepLink(final PageRequest request, final Page page) throws IOException
     {
         if (request.path().startsWith(WELL_KNOWN))
         {
             return false;
+        }
+        if (DeepLinks.isDeepLink(request) && send(request, HttpResponseStatus.OK, page, request.path() + ".html"))
+        {
+            return true;
         }
         if (page.find(NOT_FOUND).isPresent())
         {
@@ -230,8 +255,7 @@ public final class PublicSite implements WebSite, AutoCloseable
     private static void redirect(final PageRequest request, final String address)
     {
         final FullHttpResponse reply = textOf(HttpResponseStatus.FOUND, "The file has another address.");
-        reply.headers().set(HttpHeaderNames.LOCATION, address + request.query())
-            .set(HttpHeaderNames.CACHE_CONTROL, "no-store");
+        reply.headers().set(HttpHeaderNames.LOCATION, address + request.query());
         request.out().apply(reply);
     }
 
@@ -247,6 +271,8 @@ public final class PublicSite implements WebSite, AutoCloseable
         final FullHttpResponse reply = new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, status, Unpooled.copiedBuffer(sentence + "\n", StandardCharsets.UTF_8));
         reply.headers().set(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8");
+        // A CDN keeps a 404 for minutes by default, although the next deployment may bring the file.
+        reply.headers().set(HttpHeaderNames.CACHE_CONTROL, "no-store");
         HttpUtil.setContentLength(reply, reply.content().readableBytes());
         return reply;
     }

@@ -64,6 +64,29 @@ class DeepLinksTest
         assertEquals(location, visitor.header("Location"));
     }
 
+    @ParameterizedTest
+    @CsvSource({ "no-referrer,same-origin", "unsafe-url,unsafe-url",
+        "'origin, Strict-Origin','origin-when-cross-origin, strict-origin-when-cross-origin'" })
+    void shouldLetAPageNameItsDeepLinkToItsOwnServer(final String given, final String sent) throws IOException
+    {
+        visitor.write("_headers", "/*\n  Referrer-Policy: " + given);
+
+        visitor.get("/room/k7xq2m", "Accept", "text/html");
+        assertEquals(sent, visitor.header("Referrer-Policy"));
+        visitor.get("/", "Accept", "text/html");
+        assertEquals(given, visitor.header("Referrer-Policy"));
+    }
+
+    @Test
+    void shouldFindADocumentWithoutItsExtension() throws IOException
+    {
+        visitor.write("about.html", "about");
+        visitor.write("404.html", "lost");
+
+        assertEquals("200 about", visitor.get("/about", "Accept", "text/html"));
+        assertEquals(MISSING, visitor.get("/about", "Accept", "image/*"));
+    }
+
     @Test
     void shouldHaveNoDeepLinksWithAFileForUnknownAddresses() throws IOException
     {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 class PublicSiteTest
 {
@@ -58,7 +59,8 @@ class PublicSiteTest
     @ParameterizedTest
     @CsvSource({ "/,200 0123456789", "/?room=/../x,200 0123456789", "/sub/,200 sub", "/inside,200 sub",
         "/a%20b+c.wasm,200 code", "/.well-known/proof,200 proof", "/%zz,400 The path is malformed.",
-        "/v1/counts,503 The read API is off" })
+        "/v1/counts,503 The read API is off", "https://a.example/sub/,200 sub", "http://a.example:80,200 0123456789",
+        "https://a.example/v1/counts,503 The read API is off" })
     void shouldReply(final String target, final String expected)
     {
         assertTrue(visitor.get(target).startsWith(expected), visitor.get(target));
@@ -78,6 +80,24 @@ class PublicSiteTest
         visitor.get("/a%20b+c.wasm");
         assertEquals("application/wasm", visitor.header("Content-Type"));
         assertEquals("304 ", visitor.get("/a%20b+c.wasm", "If-None-Match", visitor.header("ETag")));
+    }
+
+    @Test
+    void shouldFindAnAccentedNameInEitherForm() throws IOException
+    {
+        assumeTrue(System.getProperty("sun.jnu.encoding").equals("UTF-8"), "the locale has no such names");
+        visitor.write("cafe\u0301.png", "from a Mac");
+        visitor.write("th\u00e9.png", "from Linux");
+
+        assertEquals("200 from a Mac", visitor.get("/caf%C3%A9.png"));
+        assertEquals("200 from Linux", visitor.get("/the%CC%81.png"));
+    }
+
+    @Test
+    void shouldKeepTheLackOfAFileOutOfCaches()
+    {
+        assertTrue(visitor.get("/assets/next.js").startsWith("404"));
+        assertEquals("no-store", visitor.header("Cache-Control"));
     }
 
     @Test
