@@ -1,5 +1,7 @@
 package io.muster.server.page;
 
+import io.muster.node.version.PageContent;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,17 +79,13 @@ final class ContentHashes
     {
         try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS))
         {
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            final MessageDigest digest = PageContent.newDigest();
             new DigestInputStream(in, digest).transferTo(out);
             return HexFormat.of().formatHex(digest.digest());
         }
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
         }
     }
 }
