@@ -30,6 +30,7 @@ final class MasterCounters
     final AtomicCounter leaderId;
     final AtomicCounter term;
     final AtomicCounter termMs;
+    final AtomicCounter logTimeMs;
     final AtomicCounter commitPosition;
     final AtomicCounter hasLog;
     final AtomicCounter recorded;
@@ -76,6 +77,7 @@ final class MasterCounters
         leaderId = counters.counter("leader_id", "member id of the leader; -1 before the first election");
         term = counters.counter("leadership_term", "number of the current leadership term");
         termMs = counters.counter("leadership_term_ms", "time since this replica entered the current term");
+        logTimeMs = counters.counter("log_time_ms", "timestamp of the latest tick that this replica has applied");
         commitPosition = counters.counter("commit_position", "log position that a quorum has synced, in bytes");
         hasLog = counters.counter("has_log", "1 if this replica's disk had a log at startup");
         recorded = counters.counter("recorded_position", "log position that this replica has recorded");

@@ -67,6 +67,7 @@ final class StatusReport
      */
     void onTick(final long timestampMs, final long position)
     {
+        counters.logTimeMs.setRelease(timestampMs);
         final long second = TimeUnit.MILLISECONDS.toSeconds(timestampMs);
         if (second != shownSecond)
         {

@@ -1,11 +1,9 @@
 package io.muster.server;
 
+import io.muster.node.machine.LogoutCleaner;
+
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Chooses the place for the files of a server's media drivers. A server stops if these files are deleted.
@@ -18,9 +16,6 @@ final class ServerBuffers
 {
     /** On a fuller disk the buffers would take the room that the server needs to start. */
     static final long DISK_BYTES_MIN = 512L << 20;
-
-    private static final int SYSTEM_USER_ID_MAX = 999;
-    private static final Pattern USER_ID = Pattern.compile("\nUid:\t(\\d+)");
 
     private ServerBuffers()
     {
@@ -40,27 +35,12 @@ final class ServerBuffers
         {
             existing = existing.getParentFile();
         }
-        return folder(usual, data, losesSharedMemory(), existing.getUsableSpace());
+        return folder(usual, data, LogoutCleaner.SYSTEM.appliesToUser(), existing.getUsableSpace());
     }
 
     static Path folder(final Path usual, final Path data, final boolean losesSharedMemory, final long diskFreeBytes)
     {
         final boolean isSafe = usual.equals(Path.of("/dev/shm")) && !losesSharedMemory;
         return isSafe || diskFreeBytes < DISK_BYTES_MIN ? usual : in(data);
-    }
-
-    /** The setting RemoveIPC of systemd is on by default, and spares root and the users of the system. */
-    private static boolean losesSharedMemory()
-    {
-        try
-        {
-            final Matcher user = USER_ID.matcher(Files.readString(Path.of("/proc/self/status")));
-            return Files.isDirectory(Path.of("/run/systemd/system")) && user.find() &&
-                Long.parseLong(user.group(1)) > SYSTEM_USER_ID_MAX;
-        }
-        catch (final IOException notLinux)
-        {
-            return false;
-        }
     }
 }

@@ -46,6 +46,7 @@ import io.muster.world.operator.StorePages;
 import io.muster.world.operator.StreamPages;
 import io.muster.world.operator.WorkPages;
 import io.muster.world.service.ServiceEnvironment;
+import io.muster.world.sql.DatabaseUrl;
 import io.muster.world.store.DatabaseStore;
 import io.muster.world.stream.EventPublisher;
 import io.muster.world.stream.SinkThreads;
@@ -55,7 +56,10 @@ import io.muster.world.web.ReadApiSettings;
 import io.muster.world.web.ReadSources;
 import org.agrona.ErrorHandler;
 
+import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** A world node: a media driver, the store, accounts, the agent and a status page. It never captures packets. */
 public final class WorldNode implements Node
@@ -71,6 +75,7 @@ public final class WorldNode implements Node
     private final StreamSettings streamSettings;
 
     private volatile ReadApiServer readApiServer;
+    private volatile DatabaseStore openStore;
 
     public WorldNode(final Settings settings)
     {
@@ -107,6 +112,7 @@ public final class WorldNode implements Node
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         store.awaitFirstAttempt();
+        openStore = store;
         final Outbox outbox = new Outbox(threads::wake);
         final EventPublisher events = resources.add(stream).connect(store, threads::wake, WorldNode::warn);
         final Accounts accounts = resources.add(
@@ -168,8 +174,17 @@ public final class WorldNode implements Node
     private NodeAlerts alerts()
     {
         final NodeAlerts alerts = new NodeAlerts();
-        world.storeFile().ifPresent((file) -> alerts.watchDisk(file, node.diskBytesMin));
+        alerts.watchDisks(this::databaseFiles, node.diskBytesMin);
         return alerts;
+    }
+
+    /** Returns the SQLite files of all shards and of the accounts; none before the start. Any thread may call this. */
+    public List<Path> databaseFiles()
+    {
+        return openStore == null ? List.of() :
+            Stream.concat(openStore.urls().stream(), Stream.of(accountSettings.url()))
+            .filter((url) -> url.product() == DatabaseUrl.Product.SQLITE).map((url) -> url.file().toAbsolutePath())
+            .toList();
     }
 
     /** Returns the read API, for a process that embeds this node; null before the start, and if it is off. */

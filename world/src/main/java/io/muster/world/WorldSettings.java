@@ -6,8 +6,6 @@ import io.muster.world.sql.DatabasePassword;
 import io.muster.world.sql.DatabaseUrl;
 import io.muster.world.store.StoreSettings;
 
-import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The settings of a world node that name its databases. */
@@ -42,13 +40,6 @@ final class WorldSettings
             DatabaseUrl.parse("store.url", storeUrl).doubt()
                 .ifPresent((doubt) -> settings.warn(ErrorCode.VALUE_DOUBTFUL, "store.url", doubt));
         }
-    }
-
-    /** Returns the file of a store in SQLite. */
-    Optional<Path> storeFile()
-    {
-        return Optional.of(DatabaseUrl.parse("store.url", storeUrl))
-            .filter((url) -> url.product() == DatabaseUrl.Product.SQLITE).map(DatabaseUrl::file);
     }
 
     /** Returns the settings of the store, with the password from its file. */

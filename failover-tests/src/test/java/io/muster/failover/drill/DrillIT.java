@@ -152,10 +152,15 @@ class DrillIT
         assertNothingIsLost(drill(fault));
     }
 
+    /**
+     * The drill ends after an amount of bytes, and each backup on the way starts a JVM, so its time depends on the
+     * machine. It fails by itself after ten minutes of that work and 90 s for the alerts; two starts come on top.
+     */
     @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void shouldPassTenTimesItsVolumeThroughAServer() throws Exception
     {
-        assertNothingIsLost(drill("serve-year"));
+        assertNothingIsLost(runWithin(3 * END_S, "serve-year", "--fault", "serve-year"));
     }
 
     @ParameterizedTest

@@ -33,7 +33,7 @@ public record SavedJars(Path directory)
         return isNew;
     }
 
-    /** Deletes the jars of all other versions. */
+    /** Deletes the jars of all other versions, and the copies that a kill has cut. */
     void retain(final Set<Long> versions) throws IOException
     {
         if (!Files.isDirectory(directory))
@@ -41,7 +41,8 @@ public record SavedJars(Path directory)
             return;
         }
         final Set<Path> kept = versions.stream().map(this::fileOf).collect(Collectors.toSet());
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.jar"))
+        try (DirectoryStream<Path> files =
+            Files.newDirectoryStream(directory, "*.{jar,jar" + DurableFiles.PARTIAL + "}"))
         {
             for (final Path file : files)
             {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -126,13 +127,16 @@ public final class NodeAlerts
      */
     public void watchDisk(final Path dir, final long warningBytes)
     {
-        final File disk = dir.toAbsolutePath().toFile();
-        watch(AlertKind.DISK_LOW, () ->
-        {
-            final long freeBytes = disk.getUsableSpace();
-            return freeBytes < Math.max(DISK_WARNING_BYTES_MIN, warningBytes) && disk.getTotalSpace() > 0 ?
-                "The disk of " + disk + " has " + sizeOf(freeBytes) + " free." : null;
-        });
+        watchDisks(() -> List.of(dir), warningBytes);
+    }
+
+    /** Does the same for the disks of several files. The alert names the fullest disk. */
+    public void watchDisks(final Supplier<List<Path>> files, final long warningBytes)
+    {
+        watch(AlertKind.DISK_LOW, () -> files.get().stream().map((file) -> file.toAbsolutePath().toFile())
+            .filter((disk) -> disk.getTotalSpace() > 0).min(Comparator.comparingLong(File::getUsableSpace))
+            .filter((disk) -> disk.getUsableSpace() < Math.max(DISK_WARNING_BYTES_MIN, warningBytes))
+            .map((disk) -> "The disk of " + disk + " has " + sizeOf(disk.getUsableSpace()) + " free.").orElse(null));
     }
 
     /** Reports the free space of a directory, unless another part has more to say about the disk. */

@@ -1,11 +1,15 @@
 package io.muster.node.capture;
 
+import io.muster.node.disk.DurableFiles;
+
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /** Compresses the closed files of captures, one at a time, on a thread for which no writer waits. */
 final class CaptureCompression
@@ -19,6 +23,17 @@ final class CaptureCompression
 
     private CaptureCompression()
     {
+    }
+
+    /** Begins to delete what killed compressions have left. Their thread does that, so none of them is running. */
+    static void deletePartials(final Path dir)
+    {
+        final File[] partials =
+            dir.toFile().listFiles((same, name) -> name.endsWith(CompressedFile.SUFFIX + DurableFiles.PARTIAL));
+        if (partials != null && partials.length > 0)
+        {
+            THREAD.execute(() -> Stream.of(partials).forEach(File::delete));
+        }
     }
 
     /** Begins to compress the files that are older than the file that is being written. */

@@ -83,6 +83,7 @@ final class CaptureQueue implements AutoCloseable
         // exists. In a container the id of a killed writer exists again. CaptureLock excludes other writers, and
         // Chronicle rebuilds the other contents from the names of the files.
         Files.deleteIfExists(settings.dir.resolve(SingleChronicleQueue.QUEUE_METADATA_FILE));
+        CaptureCompression.deletePartials(settings.dir);
         disk = Files.getFileStore(settings.dir);
         blockBytes = (int)Math.max(BLOCK_BYTES_MIN, Math.min(BLOCK_BYTES_MAX, settings.rollBytes / 4));
         queue = SingleChronicleQueueBuilder.binary(settings.dir)

@@ -75,6 +75,7 @@ final class CaptureRetention
     /** Deletes a file in both forms, since it may have been compressed after it was listed. */
     static boolean delete(final File file)
     {
+        CompressedFile.partialOf(file.toPath()).toFile().delete();
         final boolean wasPlain = CompressedFile.plainOf(file.toPath()).toFile().delete();
         return CompressedFile.of(file.toPath()).toFile().delete() || wasPlain;
     }

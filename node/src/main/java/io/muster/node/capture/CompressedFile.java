@@ -44,6 +44,12 @@ final class CompressedFile implements AutoCloseable
         return plain.resolveSibling(plainOf(plain).getFileName() + SUFFIX);
     }
 
+    /** Returns the file that a compression writes, and that a kill leaves behind. */
+    static Path partialOf(final Path plain)
+    {
+        return plain.resolveSibling(of(plain).getFileName() + DurableFiles.PARTIAL);
+    }
+
     /** Returns the name that a file had before its compression. */
     static Path plainOf(final Path file)
     {

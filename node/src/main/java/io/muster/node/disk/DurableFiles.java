@@ -32,7 +32,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
  */
 public final class DurableFiles
 {
-    private static final String PARTIAL = ".partial";
+    /** The end of the name of a file while it is written. A kill leaves that file behind. */
+    public static final String PARTIAL = ".partial";
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> READ_BY_ALL = PosixFilePermissions.fromString("rw-r--r--");
 

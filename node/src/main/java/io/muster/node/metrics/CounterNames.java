@@ -13,7 +13,7 @@ public final class CounterNames
 {
     /** A sample has 53 bits, so two digests could look equal. A histogram replaces the percentiles of workers. */
     private static final Pattern OMITTED =
-        Pattern.compile("digest.*|history_id|store_id|cluster_lock|registered|worker_\\d.*");
+        Pattern.compile("digest.*|history_id|log_time_ms|store_id|cluster_lock|registered|worker_\\d.*");
     private static final Pattern SHARED = Pattern.compile("(link|play|capture|peers?|http|feature)_.*|draining");
     private static final Pattern REFUSAL = Pattern.compile("refused_(.*)_total");
     private static final Pattern DURATION = Pattern.compile("(.*)_(ms|us|ns)(_total|)");

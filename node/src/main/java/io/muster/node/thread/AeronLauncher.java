@@ -11,6 +11,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.DriverDirectory;
 import io.muster.node.machine.DriverMemory;
+import io.muster.node.machine.LogoutCleaner;
 import io.muster.node.machine.Preflight;
 import io.muster.node.name.DriverNameResolver;
 import io.muster.node.name.HostAddresses;
@@ -80,6 +81,8 @@ public final class AeronLauncher
         Preflight.checkContainer(memory.fixedBytes());
         final boolean isSpacious = memory.check(
             directory, settings.driverMemoryBytesMin, (warning) -> System.err.println("muster: " + warning));
+        LogoutCleaner.SYSTEM.warningOf(directory, System.getProperty("user.name"))
+            .ifPresent((warning) -> System.err.println("muster: " + warning));
 
         HostAddresses.SYSTEM.keepFresh(List.of(settings.host));
 

@@ -63,7 +63,7 @@ class NodeAlertsTest
         alerts.watchDisk(folder.resolve("missing"), Long.MAX_VALUE);
         assertFalse(alerts.text(AlertKind.DISK_LOW).isPresent());
 
-        alerts.watchDisk(folder, Long.MAX_VALUE);
+        alerts.watchDisks(() -> List.of(folder.resolve("missing"), folder), Long.MAX_VALUE);
         assertTrue(alerts.text(AlertKind.DISK_LOW).orElseThrow().matches("The disk of .* has [\\d.]+ .iB free\\."));
     }
 }

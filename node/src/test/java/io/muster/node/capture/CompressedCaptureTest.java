@@ -66,6 +66,21 @@ class CompressedCaptureTest extends CaptureFixture
     }
 
     @Test
+    void shouldDeleteWhatAKilledCompressionHasLeftWithItsFileOrAtTheNextStart() throws IOException
+    {
+        final Path ofFirst = Files.createFile(CompressedFile.partialOf(first()));
+        final Path ofNoFile = Files.createFile(dir.resolve("19700101-0000.cq4.zip.partial"));
+        ClosedCaptures.delete(first());
+        assertTrue(Files.notExists(ofFirst));
+
+        set.put("capture.compress", "false");
+        open();
+        finishAll();
+
+        assertTrue(Files.notExists(ofNoFile));
+    }
+
+    @Test
     void shouldReportDamageAndSalvageTheOtherBlocksAndFiles() throws IOException
     {
         final byte[] bytes = Files.readAllBytes(first());

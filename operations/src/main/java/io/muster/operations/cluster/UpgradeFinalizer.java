@@ -9,13 +9,17 @@ import io.muster.operations.cluster.ProcessVersions.ProcessVersion;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.Operation;
 import io.muster.operations.operate.OperationClient;
 import io.muster.operations.operate.OperationRequest;
 import io.muster.operations.operate.OperationTarget;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** Raises the feature level of a cluster to that of a version, after it has checked that all processes run it. */
 final class UpgradeFinalizer
@@ -99,17 +103,30 @@ final class UpgradeFinalizer
     /** Checks that there is a way back. @throws CodedException BACKUP_NEEDED. */
     private void requireBackup()
     {
-        final long earliestMs = Math.max(last("kind=roll", "endedMs"), System.currentTimeMillis() - BACKUP_AGE_MS_MAX);
-        if (last("kind=backup state=done", "beganMs") < earliestMs)
+        // The log of a cluster does not follow a step of the wall clock, so only its own time gives an age.
+        final long nowMs = cluster.nodes(ProcessKind.MASTER).stream().map(cluster::status).flatMap(Optional::stream)
+            .mapToLong((status) -> status.number("log_time_ms")).filter((timeMs) -> timeMs > 0).max()
+            .orElseGet(System::currentTimeMillis);
+        if (!isRecent(last("kind=backup state=done"), last("kind=roll"), nowMs))
         {
             throw new CodedException(
                 ErrorCode.BACKUP_NEEDED, "the newest backup must be from the last 24 hours, and after the last roll");
         }
     }
 
-    private long last(final String where, final String column)
+    /** A later operation has an earlier time if the clock was set back between the two. */
+    static boolean isRecent(final Operation backup, final Operation roll, final long nowMs)
     {
-        return new OperationClient(cluster).find(where, 1).stream().mapToLong((it) -> it.number(column)).sum();
+        final long beganMs = backup.number("beganMs");
+        return beganMs >= nowMs - BACKUP_AGE_MS_MAX && backup.id() > roll.id() &&
+            (beganMs >= roll.number("endedMs") || beganMs < roll.number("beganMs"));
+    }
+
+    /** Returns an operation whose numbers are 0 if there is none. */
+    private Operation last(final String where)
+    {
+        return new OperationClient(cluster).find(where, 1).stream().findFirst()
+            .orElse(new Operation(JSON.createObjectNode()));
     }
 
     private boolean isOfVersion(final ProcessVersion master)

@@ -95,7 +95,8 @@ public final class AccountSettings
         return (int)Math.min(wanted, fitting);
     }
 
-    DatabaseUrl url()
+    /** Returns the database of the accounts. */
+    public DatabaseUrl url()
     {
         return DatabaseUrl.parse("accounts.url", url);
     }

@@ -344,6 +344,12 @@ public final class DatabaseStore implements Store
         throw ErrorCode.STORE_SHARDS_ITSELF.exception("Couchbase distributes " + settings.url() + " by itself");
     }
 
+    /** Returns the databases of the shards that are known so far. */
+    public List<DatabaseUrl> urls()
+    {
+        return shards.all().stream().map((shard) -> shard.url).toList();
+    }
+
     /** Returns the state and the statistics of the shards, without asking a database. */
     public StoreStatus status()
     {
