@@ -132,6 +132,9 @@ tests:
       - {series: 'aeron_mapped_bytes{cluster="bad"}', values: 90x60}
       - {series: 'muster_disk_size_bytes{cluster="good",dir="driver"}', values: 100x60}
       - {series: 'muster_disk_size_bytes{cluster="bad",dir="driver"}', values: 100x60}
+      - {series: 'muster_disk_size_bytes{cluster="in-data",dir="driver"}', values: 100x60}
+      - {series: 'muster_disk_size_bytes{cluster="in-data",dir="data"}', values: 100x60}
+      - {series: 'muster_disk_free_bytes{cluster="in-data",dir="driver"}', values: 10x60}
       - {series: 'muster_disk_free_bytes{cluster="good",dir="driver"}', values: 30x60}
       - {series: 'muster_disk_free_bytes{cluster="bad",dir="driver"}', values: 30x60}
     promql_expr_test:

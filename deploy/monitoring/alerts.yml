@@ -104,8 +104,10 @@ groups:
           runbook: docs/operating/monitoring.md#musterdiskrunsout
       - alert: MusterShmFills
         expr: >-
-          aeron_mapped_bytes / ignoring (dir) muster_disk_size_bytes{dir="driver"} > 0.8
-          or muster_disk_free_bytes{dir="driver"} / ignoring (dir) muster_disk_size_bytes{dir="driver"} < 0.2
+          (aeron_mapped_bytes / ignoring (dir) muster_disk_size_bytes{dir="driver"} > 0.8
+          or muster_disk_free_bytes{dir="driver"} / ignoring (dir) muster_disk_size_bytes{dir="driver"} < 0.2)
+          unless on (cluster, instance)
+          (muster_disk_size_bytes{dir="driver"} == ignoring (dir) muster_disk_size_bytes{dir="data"})
         for: 1m
         labels: {severity: page}
         annotations:

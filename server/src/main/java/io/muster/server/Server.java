@@ -32,6 +32,7 @@ import io.muster.server.acme.AcmeSettings;
 import io.muster.server.acme.DomainCertificate;
 import io.muster.server.alert.AlertSender;
 import io.muster.server.alert.AlertSettings;
+import io.muster.server.alert.MetricAlerts;
 import io.muster.server.disk.BudgetSettings;
 import io.muster.server.page.PublicSite;
 import io.muster.server.page.VersionPages;
@@ -160,6 +161,7 @@ public final class Server implements Node
         startGameNode(jars, Map.of(), false);
         notifications.start(url().replaceAll("^\\w+://|/$", ""), plan.node(ProcessKind.MASTER).name(),
             () -> hasStarted ? admin.state() : null);
+        resources.add(new MetricAlerts(alerts, plan.data().resolve("upgrade-since"))).start(this::metrics);
         return description();
     }
 
@@ -305,6 +307,14 @@ public final class Server implements Node
     {
         cluster.status(node(ProcessKind.MASTER))
             .ifPresent((status) -> directory.stamp((int)status.number(NodeStatus.FEATURE_LEVEL)));
+    }
+
+    private String metrics()
+    {
+        final MetricsText text = new MetricsText();
+        new ServerStatus(plan, () -> hasStarted).writeTo(text);
+        writeAdminMetrics(text);
+        return text.toString();
     }
 
     private void writeAdminMetrics(final MetricsText text)

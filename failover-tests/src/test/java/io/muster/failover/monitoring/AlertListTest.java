@@ -19,13 +19,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class AlertListTest
 {
     @Test
-    void shouldHaveARuleAndARunbookForEachAlertAndNameTheRulesThatOnlyPrometheusHas() throws IOException
+    void shouldHaveARuleAndARunbookForEachAlertAndAReasonForEachRuleThatOnlyPrometheusHas() throws IOException
     {
         final String page = Files.readString(MonitoringFiles.PAGE);
         final Set<String> rules = matches("- alert: (\\w+)", MonitoringFiles.rules());
         final Stream<String> kinds = Stream.of(AlertKind.values()).map((kind) -> kind.rule);
-        final Set<String> ofPrometheus =
-            matches("`(\\w+)`", page.substring(page.indexOf("Only Prometheus has")).split("\n\n")[0]);
+        final Set<String> ofPrometheus = matches("(?m)^\\| `(\\w+)` \\| \\w.{20,} \\|$",
+            page.substring(page.indexOf("Only Prometheus has")).split("\n\n")[1]);
 
         assertEquals(rules, matches("(?m)^### (\\w+)$", page));
         assertEquals(List.copyOf(rules), Stream.concat(kinds, ofPrometheus.stream()).sorted().toList());

@@ -1,5 +1,7 @@
 package io.muster.failover.operate;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
 import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.Player;
@@ -17,13 +19,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import static io.muster.node.text.PlainJson.JSON;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -124,6 +129,37 @@ class FullServerIT
         assertEquals(instanceId, second.player().instanceId());
         await(players.subList(0, 1), (it) -> it.player().state() == PlayerState.CLOSED, inside, outside);
         assertFalse(newcomer.isWelcome());
+    }
+
+    @Test
+    void shouldSendTheAlertOfAFullServerAndItsEnd() throws IOException
+    {
+        final List<String> posted = new CopyOnWriteArrayList<>();
+        final HttpServer webhook = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        webhook.createContext("/", (exchange) ->
+        {
+            final JsonNode body = JSON.readTree(exchange.getRequestBody());
+            posted.add(body.path("alert").asText() + " " + body.path("state").asText());
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        webhook.start();
+        try
+        {
+            server.down();
+            server.start(options + " --set server.alertWebhook=http://127.0.0.1:" + webhook.getAddress().getPort())
+                .awaitReady();
+            await(players, (any) -> posted.contains("MusterFull firing"), inside);
+            assertTrue(server.operator.run("status").contains("Alert MusterFull: session-1"));
+
+            players.forEach((it) -> it.player().logout());
+            await(players, (any) -> posted.contains("MusterFull resolved"), inside);
+            assertEquals(2, posted.stream().filter((it) -> it.startsWith("MusterFull")).count(), posted::toString);
+        }
+        finally
+        {
+            webhook.stop(0);
+        }
     }
 
     private void expectRefused(final TestPlayer newcomer)

@@ -5,7 +5,8 @@ import java.util.stream.Stream;
 
 /**
  * The alerts of {@code status}, the web console and the notifications. Each has a rule for Prometheus and a runbook
- * with the same name. A node reports the kinds that have a summary; the others follow from the nodes' counters.
+ * with the same name. A node reports the kinds of the first group. A server derives the second group from its metrics,
+ * as the rules do. The others follow from the nodes' counters.
  */
 public enum AlertKind
 {
@@ -26,12 +27,31 @@ public enum AlertKind
         "They share the limits of one address, so logins are refused early."),
     HOSTS_FILE("MusterHostsFile", false, "admin.hostsFile cannot be read", ""),
 
+    DISK_SLOW("MusterDiskSlow", false, "The disk is slow", "Find what else uses the disk, or replace it.", false),
+    SHM_FILLS("MusterShmFills", true, "The buffers have little space left", "Free or enlarge /dev/shm.", false),
+    SNAPSHOT_OLD("MusterSnapshotOld", false, "The master has missed three snapshots",
+        "Run ./muster snapshot; its message names the reason.", false),
+    CONTROL_SLOW("MusterControlSlow", false, "Logins and joins are slow",
+        "Check the load of the machine and its disk.", false),
+    TICKS_LATE("MusterTicksLate", false, "Games run late",
+        "Give the server more processor time, or make its slowest game cheaper.", false),
+    SINK_BEHIND("MusterSinkBehind", false, "A sink of events is behind", "./muster events names the reason.", false),
+    SCORES_REFUSED("MusterScoresRefused", false, "The master refuses scores or leaderboards",
+        "Define the leaderboard, correct the game, or raise the limit.", false),
+    DRAIN_STUCK("MusterDrainStuck", false, "A drain has ended, and its node is not empty",
+        "Cancel the drain, or end its instances.", false),
+    UPGRADE_UNFINISHED("MusterUpgradeUnfinished", false, "An upgrade has been unfinished for a week",
+        "Run ./muster upgrade finalize once you need no way back.", false),
+    LOGINS("MusterLogins", false, "The admin API refuses many tokens",
+        "The audit lines of the log have the addresses.", false),
+    /** The limits of nodes and tables follow from counters, and have texts of their own. */
+    FULL("MusterFull", false, "More than 85 % of a limit is in use", "", false),
+
     NO_LEADER("MusterNoLeader"),
     NO_NODE("MusterNoNode"),
     UP("MusterUp"),
     REPLICAS_DISAGREE("MusterReplicasDisagree"),
     REPLICA_BEHIND("MusterReplicaBehind"),
-    FULL("MusterFull"),
     GAME_CRASHED("MusterGameCrashed"),
     CAPTURE_LOST("MusterCaptureLost"),
     RESULTS_MISSED("MusterResultsMissed"),
@@ -53,13 +73,26 @@ public enum AlertKind
     public final String summary;
     public final String advice;
 
+    private final boolean isReported;
+
     AlertKind(final String rule)
     {
-        this(rule, false, "", "");
+        this(rule, false, "", "", false);
     }
 
     AlertKind(final String rule, final boolean isCritical, final String summary, final String advice)
     {
+        this(rule, isCritical, summary, advice, true);
+    }
+
+    AlertKind(
+        final String rule,
+        final boolean isCritical,
+        final String summary,
+        final String advice,
+        final boolean isReported)
+    {
+        this.isReported = isReported;
         this.rule = rule;
         this.isCritical = isCritical;
         this.summary = summary;
@@ -72,9 +105,9 @@ public enum AlertKind
         return Stream.of(values()).filter((kind) -> kind.rule.equals(rule)).findFirst();
     }
 
-    /** True if a node reports this kind through {@link NodeAlerts}. */
+    /** True if only a node can judge this kind, so that its rule reads the report of {@link NodeAlerts}. */
     public boolean isReported()
     {
-        return !summary.isEmpty();
+        return isReported;
     }
 }

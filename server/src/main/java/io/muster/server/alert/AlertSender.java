@@ -32,7 +32,10 @@ public final class AlertSender implements AutoCloseable
     private static final long TASK_REPORT_MS = TimeUnit.DAYS.toMillis(1);
     private static final long PROXY_REPORT_MS = TimeUnit.HOURS.toMillis(1);
     private static final Set<AlertKind> OF_TASKS = Set.of(AlertKind.DISK_RUNS_OUT, AlertKind.BACKUP_FAILED,
-        AlertKind.BACKUPS_DROPPED, AlertKind.UPLOAD_FAILED, AlertKind.RENEWAL_FAILED);
+        AlertKind.BACKUPS_DROPPED, AlertKind.UPLOAD_FAILED, AlertKind.RENEWAL_FAILED, AlertKind.DISK_SLOW,
+        AlertKind.SHM_FILLS, AlertKind.SNAPSHOT_OLD, AlertKind.CONTROL_SLOW, AlertKind.TICKS_LATE,
+        AlertKind.SINK_BEHIND, AlertKind.SCORES_REFUSED, AlertKind.DRAIN_STUCK, AlertKind.UPGRADE_UNFINISHED,
+        AlertKind.LOGINS);
 
     private final ScheduledExecutorService thread = DaemonThreads.scheduled("alerts");
     private final AlertSettings settings;
