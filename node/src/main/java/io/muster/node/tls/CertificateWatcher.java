@@ -14,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -143,14 +144,27 @@ public final class CertificateWatcher<C> implements AutoCloseable
         if (isEnabled())
         {
             alerts.watch(AlertKind.CERTIFICATE,
-                () -> CertificateDates.warningOf(certFile, chain.get(0), Instant.now(), isRenewedHere).orElse(null));
+                () -> warningOf(chain.get(0), Instant.now()).orElse(null));
         }
+    }
+
+    private Optional<String> warningOf(final X509Certificate certificate, final Instant now)
+    {
+        return isPlaceholder(certificate) ? Optional.empty() :
+            CertificateDates.warningOf(certFile, certificate, now, isRenewedHere);
+    }
+
+    /** A process that orders its certificates starts with one of its own, and reports failed orders itself. */
+    private boolean isPlaceholder(final X509Certificate certificate)
+    {
+        return isRenewedHere && certificate.getIssuerX500Principal().getName().equals(SelfSignedCertificate.NAME);
     }
 
     /** Returns the end of the certificate in use as a fact, or null without TLS. Any thread may call this method. */
     public String validity()
     {
-        return isEnabled() ? "valid until " + NodeAlerts.timeOf(Instant.ofEpochSecond(expiryS)) : null;
+        return !isEnabled() ? null : isPlaceholder(chain.get(0)) ? "the first one is awaited from the authority" :
+            "valid until " + NodeAlerts.timeOf(Instant.ofEpochSecond(expiryS));
     }
 
     /** Adds the expiry of the certificate in use. Any thread may call this method. */
@@ -195,9 +209,7 @@ public final class CertificateWatcher<C> implements AutoCloseable
     /** Warns about the dates of the chain in use: at once, and again each day. */
     void checkDates(final Instant now)
     {
-        final List<String> due =
-            chain.stream().flatMap((it) -> CertificateDates.warningOf(certFile, it, now, isRenewedHere).stream())
-            .toList();
+        final List<String> due = chain.stream().flatMap((it) -> warningOf(it, now).stream()).toList();
         if (!due.equals(dateWarnings) || now.isAfter(nextDateWarning))
         {
             due.forEach(warnings);
@@ -230,7 +242,7 @@ public final class CertificateWatcher<C> implements AutoCloseable
             final ServerCertificate certificate = ServerCertificate.of(contents.cert, contents.key);
             context = factory.create(certificate.keys());
             chain = certificate.chain();
-            expiryS = chain.get(0).getNotAfter().toInstant().getEpochSecond();
+            expiryS = isPlaceholder(chain.get(0)) ? 0 : chain.get(0).getNotAfter().toInstant().getEpochSecond();
         }
         catch (final GeneralSecurityException | IOException ex)
         {

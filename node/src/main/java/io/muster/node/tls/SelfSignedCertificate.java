@@ -33,6 +33,9 @@ import java.util.Date;
 /** A certificate with a new key of P-256, for peers that know it by its hash. */
 public record SelfSignedCertificate(PrivateKey key, X509Certificate certificate, byte[] sha256)
 {
+    /** The subject and the issuer. */
+    static final String NAME = "CN=muster";
+
     public static SelfSignedCertificate create(final Instant from, final Instant until)
     {
         try
@@ -40,7 +43,7 @@ public record SelfSignedCertificate(PrivateKey key, X509Certificate certificate,
             final KeyPairGenerator keys = KeyPairGenerator.getInstance("EC");
             keys.initialize(new ECGenParameterSpec("secp256r1"));
             final KeyPair pair = keys.generateKeyPair();
-            final X500Name name = new X500Name("CN=muster");
+            final X500Name name = new X500Name(NAME);
             final V3TBSCertificateGenerator fields = new V3TBSCertificateGenerator();
             fields.setSerialNumber(new ASN1Integer(from.toEpochMilli()));
             fields.setSignature(new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256));

@@ -1,5 +1,7 @@
 package io.muster.node.tls;
 
+import io.muster.node.alert.AlertKind;
+import io.muster.node.alert.NodeAlerts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -10,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -46,6 +49,25 @@ class CertificateDatesTest
         assertTrue(CertificateDates.warningOf(file, brief, at("02-02T00"), false).isPresent());
         assertTrue(CertificateDates.warningOf(file, brief, at("02-06T23"), true).isEmpty());
         assertTrue(CertificateDates.warningOf(file, brief, at("02-07T01"), true).isPresent());
+    }
+
+    @Test
+    void shouldAwaitTheFirstCertificateInsteadOfWarningOfThePlaceholder(@TempDir final Path folder) throws Exception
+    {
+        final SelfSignedCertificate own = SelfSignedCertificate.create(at("02-01T00"), at("02-01T01"));
+        final Path file = Files.writeString(folder.resolve("both.pem"),
+            pem("CERTIFICATE", own.certificate().getEncoded()) + pem("PRIVATE KEY", own.key().getEncoded()));
+        final List<String> log = new ArrayList<>();
+        final NodeAlerts alerts = new NodeAlerts();
+
+        try (CertificateWatcher<Object> watcher = new CertificateWatcher<>(file, file, (keys) -> keys, log::add, true))
+        {
+            watcher.reportTo(alerts);
+            assertEquals("the first one is awaited from the authority", watcher.validity());
+        }
+
+        assertEquals(Optional.empty(), alerts.text(AlertKind.CERTIFICATE));
+        assertEquals(List.of(), log);
     }
 
     private static Instant at(final String hour)

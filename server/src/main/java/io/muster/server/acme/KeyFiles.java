@@ -92,7 +92,7 @@ final class KeyFiles
 
     /**
      * Gives the session node a file to start with, unless there is one, even of other names. The placeholder has
-     * expired, so no status and no metric takes it for a valid certificate.
+     * expired, so no client and no earlier build takes it for a valid certificate.
      */
     void ensureCertificate(final Instant now) throws IOException, GeneralSecurityException
     {
