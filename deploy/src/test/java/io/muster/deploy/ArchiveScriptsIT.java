@@ -14,7 +14,7 @@ import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What the scripts of the archive do with bad options and odd files. Each case starts Java several times. */
+/** The scripts of the archive with bad options and odd files. Each case starts Java several times. */
 @Tag("packages")
 class ArchiveScriptsIT
 {
