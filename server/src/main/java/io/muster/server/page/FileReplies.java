@@ -78,7 +78,8 @@ final class FileReplies
         // The browser asks each time, so that it never runs an old page against a new game.
         headers.set(HttpHeaderNames.CACHE_CONTROL, "no-cache").set(HttpHeaderNames.CONTENT_TYPE, FileTypes.typeOf(name))
             .set(HttpHeaderNames.ACCEPT_RANGES, "bytes").set("X-Content-Type-Options", "nosniff");
-        FileTypes.encodingOf(name).ifPresent((encoding) -> headers.set(HttpHeaderNames.CONTENT_ENCODING, encoding));
+        EncodedFiles.formOf(request, page, name).ifPresent((form) -> headers
+            .set(HttpHeaderNames.CONTENT_TYPE, form.type()).set(HttpHeaderNames.CONTENT_ENCODING, form.encoding()));
         final int ofRules = applyRules(request, page, name, headers);
         if (!PageRequest.directoryOf(request.path()).equals(PageRequest.directoryOf(name)))
         {

@@ -5,10 +5,9 @@ import io.vertx.core.http.MimeMapping;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The type and the encoding of a file, by its path. */
+/** The type of a file, by its path. */
 final class FileTypes
 {
     private static final String BYTES = "application/octet-stream";
@@ -33,12 +32,6 @@ final class FileTypes
         Map.entry("vtt", "text/vtt"),
         Map.entry("webmanifest", "application/manifest+json"));
 
-    /**
-     * Unity's loader requests these names, and expects the browser to decompress the files. Any other compressed file,
-     * such as {@code level.json.gz}, is a download, or the page decompresses it.
-     */
-    private static final Pattern ENCODED =
-        Pattern.compile("(?s)(.*\\.(?:m?js|css|wasm|data|mem|symbols\\.json))\\.(br|gz)");
     private static final Pattern COMPRESSIBLE_TYPE = Pattern.compile("text/.*|.*[/+](json|xml|wasm)");
     private static final Pattern COMPRESSIBLE_NAME =
         Pattern.compile("(?s).*\\.(data|pck|mem|bin|glb|obj|ttf|otf|wav|ico|bmp|dll|dat|atlas|fnt|tmx|glsl|wgsl)");
@@ -50,16 +43,8 @@ final class FileTypes
     /** Returns the value of {@code Content-Type}. */
     static String typeOf(final String path)
     {
-        final Matcher encoded = ENCODED.matcher(nameOf(path));
-        final String type = lookUp(encoded.matches() ? encoded.group(1) : nameOf(path)).orElse(BYTES);
+        final String type = lookUp(nameOf(path)).orElse(BYTES);
         return type.startsWith("text/") ? type + "; charset=utf-8" : type;
-    }
-
-    /** Returns the value of {@code Content-Encoding} that the name of a file implies. */
-    static Optional<String> encodingOf(final String path)
-    {
-        return Optional.of(ENCODED.matcher(nameOf(path))).filter(Matcher::matches)
-            .map((encoded) -> encoded.group(2).equals("gz") ? "gzip" : "br");
     }
 
     /** True if files of this type usually shrink. */

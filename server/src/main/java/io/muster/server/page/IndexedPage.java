@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A large page, whose files are read where the server's master keeps them. */
 record IndexedPage(PageIndex index, Path masterDir) implements Page
@@ -26,5 +27,12 @@ record IndexedPage(PageIndex index, Path masterDir) implements Page
             throw new IOException(path + " has not reached this server");
         }
         return Optional.of(new PageFile(content.in(masterDir), content.hash()));
+    }
+
+    @Override
+    public Stream<String> namesIn(final String directory)
+    {
+        return index.files().tailMap(directory).keySet().stream().takeWhile((path) -> path.startsWith(directory))
+            .map((path) -> path.substring(directory.length())).filter((name) -> !name.contains("/"));
     }
 }

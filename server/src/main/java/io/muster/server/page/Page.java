@@ -2,6 +2,7 @@ package io.muster.server.page;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The files that browsers may read. Called on the thread of the page. */
 interface Page
@@ -13,4 +14,10 @@ interface Page
      * @throws IOException if the page has the file, but cannot provide it yet.
      */
     Optional<PageFile> find(String path) throws IOException;
+
+    /** Returns the names in a directory that has a file. @param directory empty, or with a slash at its end. */
+    default Stream<String> namesIn(final String directory)
+    {
+        return Stream.empty();
+    }
 }

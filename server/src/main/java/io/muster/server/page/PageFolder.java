@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The files that browsers may read: those below one folder, without stray files. It blocks on the disk. */
 record PageFolder(Path root) implements Page
@@ -28,6 +29,12 @@ record PageFolder(Path root) implements Page
         {
             return Optional.empty();
         }
+    }
+
+    @Override
+    public Stream<String> namesIn(final String directory)
+    {
+        return Stream.ofNullable(root.resolve(directory).toFile().list()).flatMap(Stream::of);
     }
 
     private static boolean isHidden(final Path path)

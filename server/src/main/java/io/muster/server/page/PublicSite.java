@@ -189,13 +189,18 @@ public final class PublicSite implements WebSite, AutoCloseable
 
     /**
      * A program that proves the ownership of a domain writes into the project's folder, whichever version is current.
-     * And a browser that runs an earlier page still needs the assets of that page.
+     * And a browser that runs an earlier page still needs the assets of that page. For anybody else, a file that
+     * a deployment has removed is gone.
      */
     private boolean sendFromOtherPage(final PageRequest request) throws IOException
     {
         final String name = request.fileName();
+        final boolean isOfRunningPage = !name.endsWith(".html") && !DeepLinks.isDeepLink(request) &&
+            request.header("Service-Worker").isEmpty() &&
+            (!request.header(HttpHeaderNames.REFERER).isEmpty() ||
+            request.header("Sec-Fetch-Site").equals("same-origin"));
         final List<? extends Page> others = name.startsWith(WELL_KNOWN) ? folder.stream().toList() :
-            name.endsWith(".html") || DeepLinks.isDeepLink(request) ? List.of() : versions.previous();
+            isOfRunningPage ? versions.previous() : List.of();
         for (final Page other : others)
         {
             if (send(request, HttpResponseStatus.OK, other, name))

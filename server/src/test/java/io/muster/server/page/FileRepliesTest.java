@@ -1,5 +1,7 @@
 package io.muster.server.page;
 
+import io.muster.node.version.PageContent;
+import io.muster.node.version.PageIndex;
 import io.netty.handler.codec.http.HttpMethod;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +20,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.List;
 import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -58,12 +63,38 @@ class FileRepliesTest
     void shouldNameTheTypeAndTheEncodingOfAFile(final String name, final String type, final String encoding)
         throws IOException
     {
+        visitor.write("Build.loader.js", "");
         visitor.write(name, "bytes");
 
         assertEquals("200 bytes", visitor.get("/" + name, ACCEPT, "gzip, br"));
         assertEquals(type, visitor.header("Content-Type"));
         assertEquals(encoding, visitor.header(ENCODING));
         assertEquals("206 yt", visitor.get("/" + name, "Range", "bytes=1-2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "index.wasm.gz,empty,", "assets.data.br,empty,", "a.js.gz,empty,", "a.js.gz,script,gzip",
+        "Build/b.wasm.gz,empty,gzip" })
+    void shouldLeaveAFileOutsideABuildOfUnityToThePage(final String name, final String use, final String encoding)
+        throws IOException
+    {
+        visitor.write("Build/a.framework.js.gz", "");
+        visitor.write(name, "bytes");
+
+        assertEquals("200 bytes", visitor.get("/" + name, ACCEPT, "gzip, br", "Sec-Fetch-Dest", use));
+        assertEquals(encoding, visitor.header(ENCODING));
+        assertEquals(encoding == null, visitor.header("Content-Type").equals("application/octet-stream"));
+    }
+
+    @Test
+    void shouldListOneDirectoryOfALargePage()
+    {
+        final SortedMap<String, PageContent> files = new TreeMap<>();
+        List.of("a.js", "b.js", "b/c.js", "b/d/e.js", "b/f.js", "c/g.js").forEach((path) -> files.put(path, null));
+        final Page page = new IndexedPage(new PageIndex(files), visitor.page);
+
+        assertEquals(List.of("a.js", "b.js"), page.namesIn("").toList());
+        assertEquals(List.of("c.js", "f.js"), page.namesIn("b/").toList());
     }
 
     @ParameterizedTest
@@ -198,6 +229,7 @@ class FileRepliesTest
     void shouldLetTheFileOfHeadersDecideTheEncoding() throws IOException
     {
         visitor.write("a.js", SCRIPT);
+        visitor.write("b.loader.js", "");
         visitor.write("b.wasm.gz", "inflated by the page");
         visitor.write("_headers", "/a.js\n  Content-Encoding: br\n/*.gz\n  ! Content-Encoding\n");
 
