@@ -3180,6 +3180,7 @@
         <field name="kind" id="8" type="CredentialKind"/>
         <field name="mayCreate" id="9" type="BooleanType"/>
         <field name="reset" id="13" type="ResetStep" sinceVersion="6"/>
+        <field name="isFull" id="14" type="BooleanType" sinceVersion="7" description="The sender has no place for a new user. A password that would create an account gets ACCOUNT_UNKNOWN, and is no wrong guess"/>
         <data name="name" id="10" type="nameString" description="Cleaned by the session node, or empty"/>
         <data name="subject" id="11" type="subjectString"/>
         <data name="secret" id="12" type="credentialSecret"/>

@@ -87,11 +87,11 @@ final class AccountLoginHandler
                 player.login.returnsTo = Math.max(0, message.loginId());
             }
             player.name = wantsNew ? ofNew : CheckedName.NONE;
-            // A full node creates no account, but for a password: an unknown account would count as a wrong guess.
             final boolean mayCreate = wantsNew && ofNew.refusal() == NONE;
-            player.login.isCreationDenied =
-                mayCreate && !isCredential && message.kind() != CredentialKind.EMAIL && logins.isFull();
-            world.authenticate(player, message, name, mayCreate && !player.login.isCreationDenied);
+            player.login.isCreationDenied = mayCreate && logins.isFull();
+            // A full node creates no account. Without mayCreate, a password of a new account would be a wrong guess.
+            final boolean hasPassword = isCredential || message.kind() == CredentialKind.EMAIL;
+            world.authenticate(player, message, name, mayCreate && (hasPassword || !player.login.isCreationDenied));
         }
     }
 
@@ -130,7 +130,7 @@ final class AccountLoginHandler
             packet.wrapDetail(view);
             publisher.callRefused(player, packet.code(), packet.callId(), packet.untilMs(), view);
         }
-        else if (!logins.closeIfFull(player, true))
+        else if (!logins.closeIfFullFor(player, packet.accountId()))
         {
             publisher.accountAccepted(player, packet, name, view);
             player.login.keyEpoch = packet.keyEpoch();

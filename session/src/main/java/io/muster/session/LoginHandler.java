@@ -16,6 +16,7 @@ import io.muster.session.feature.CycleClock;
 import io.muster.session.feature.Feature;
 import io.muster.session.key.UserKeys;
 import io.muster.session.limit.NewcomerPlaces;
+import io.muster.session.limit.SpareConnections;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
@@ -59,6 +60,7 @@ final class LoginHandler implements Feature
     private final ConnectionCloser closer;
     private final NameRules names;
     private final NewcomerPlaces newcomers;
+    private final SpareConnections spare;
     private boolean isMasterCounting;
 
     LoginHandler(
@@ -69,8 +71,10 @@ final class LoginHandler implements Feature
         final UserKeys keys,
         final CommandPublisher commands,
         final ConnectionCloser closer,
-        final WorldNodes world)
+        final WorldNodes world,
+        final SpareConnections spare)
     {
+        this.spare = spare;
         this.world = world;
         this.settings = settings;
         this.clock = clock;
@@ -156,6 +160,23 @@ final class LoginHandler implements Feature
         return players.users() >= settings.gateway.limits.guestsMax;
     }
 
+    /** True if a login must replace a connected user, since it has come through a spare connection. */
+    private boolean hasNoConnectionLeft()
+    {
+        return players.usersAndLogins() >= settings.gateway.connectionsMax;
+    }
+
+    /** Does the same as {@link #closeIfFull} for an account that has been authenticated. */
+    boolean closeIfFullFor(final Player player, final long accountId)
+    {
+        if (hasNoConnectionLeft() && !players.hasAccount(accountId))
+        {
+            closeAsFull(player);
+            return true;
+        }
+        return closeIfFull(player, true);
+    }
+
     void closeAsFull(final Player player)
     {
         closer.close(player, CONNECTIONS_FULL);
@@ -231,6 +252,11 @@ final class LoginHandler implements Feature
             return;
         }
         final Player previous = players.byUser(keys.userId());
+        if (previous == null && hasNoConnectionLeft())
+        {
+            closeAsFull(player);
+            return;
+        }
         if (previous != null && previous.state() == REATTACHING && !previous.isEnterSent &&
             LoginIds.of(previous.keyGeneration) == LoginIds.of(keys.generation()))
         {
@@ -301,6 +327,12 @@ final class LoginHandler implements Feature
         {
             newcomers.forgive(player.network);
         }
+    }
+
+    @Override
+    public void sweep(final long nowNs)
+    {
+        spare.open(isMasterCounting && !world.isEmpty() && players.users() >= settings.gateway.connectionsMax);
     }
 
     /** Closes connections whose deadline has passed, and sends UserEnter for logins that have not been sent yet. */

@@ -114,7 +114,7 @@ final class SessionFeatures
         closer = new ConnectionCloser(players, publisher, commands, seats, requests, this::onLeaving, this::onClosed);
         logouts = new LogoutHandler(publisher, commands, closer, barrier, this::onLeaving);
         users = new AttachedUsers(clock, players, publisher, keys, commands, closer, counters);
-        logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer, world);
+        logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer, world, rings.spare());
         accountLogins = new AccountLoginHandler(settings.accountLoginMaxNs, clock, publisher, world, logins);
         balances = new BalanceNotices(clock, players, publisher);
         calls = new CallForwarder(clock, world, publisher, balances, counters.calls, counters.messagesUnknown);

@@ -115,6 +115,36 @@ class NewcomerPlacesTest
         }
     }
 
+    @Test
+    void shouldOnlyLetAConnectedAccountTakeOverIfPlayersHaveAllConnections()
+    {
+        try (SessionFixture full = new SessionFixture("session.connectionsMax", "2", "session.keyConnections", "0",
+            "session.addressConnectionsMax", "2"))
+        {
+            full.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.KEPT_PLACES.level(), false)));
+            full.loggedIn(500);
+            final ScriptedWorld world = new ScriptedWorld(full);
+            world.slots(41);
+            world.logIn(full.connect(), 501);
+            full.advance(10);
+            full.step();
+            final byte[] login = ScriptedWorld.loginAccount(1, 0, "Ada", "sixteen bytes of secret");
+
+            final RawPlayer visitor = full.connect().sendMessage(PlayerFrameEncoder.login(7, "bob"));
+            full.expectClosing(visitor, RefusalCode.CONNECTIONS_FULL);
+
+            final RawPlayer newcomer = full.connect().sendMessage(login);
+            final AuthenticateDecoder ofNewcomer = world.awaitAuthenticate();
+            assertEquals(BooleanType.TRUE, ofNewcomer.isFull());
+            world.authenticated(ofNewcomer.connectionId(), 1, RefusalCode.ACCOUNT_UNKNOWN);
+            full.expectClosing(newcomer, RefusalCode.CONNECTIONS_FULL);
+
+            full.connect().sendMessage(login);
+            world.authenticated(world.awaitAuthenticate().connectionId(), 1, RefusalCode.NONE);
+            assertEquals(ScriptedWorld.ACCOUNT_ID, full.awaitUserEnter().accountId());
+        }
+    }
+
     private int placesOfNextLogin()
     {
         final RawPlayer player = fixture.connect().sendMessage(PlayerFrameEncoder.login(7, "ada"));

@@ -52,7 +52,8 @@ final class Connection
     boolean isUnused;
     /** The connection was added to the {@link IdleConnections}. */
     boolean isIdle;
-    long acceptedNs;
+    /** The time of the accept, of the last request to the site, or of the last part of a reply. */
+    long activeNs;
     boolean isHeartbeatPending;
     boolean isCounted;
     boolean isOpen;

@@ -134,12 +134,12 @@ final class ConnectionTable
     }
 
     /** Lets a connection of the site give its place to a new connection, until {@link #endIdle}. */
-    void beginIdle(final Connection connection)
+    void beginIdle(final Connection connection, final boolean isStalled)
     {
         if (connection.isCounted && !connection.isClosed)
         {
             connection.isIdle = true;
-            idle.add(connection);
+            idle.add(connection, isStalled);
         }
     }
 

@@ -137,7 +137,7 @@ public final class Gateway implements AutoCloseable
             wakers[index] = loop.wakeUp();
             loops.add(loop);
         }
-        frameRings = new FrameRings(inbound, new OutboundRings(rings, wakers), overload);
+        frameRings = new FrameRings(inbound, new OutboundRings(rings, wakers), overload, limits.spare());
     }
 
     private GatheringIoHandler addReader(final GatheringIoHandler reader)

@@ -25,8 +25,8 @@ final class GatewayEventLoop implements OutboundListener
 {
     /** Several messages for each of a thousand players, so that a loop that is behind needs fewer writes. */
     private static final int DRAIN_MAX = 8192;
-    /** A browser opens connections in advance. One without a request for this time counts as idle. */
-    private static final long UNUSED_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A browser opens connections in advance. One without a request, or a read, for this time gives way. */
+    private static final long INACTIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Consumer<Connection> sweep = this::sweep;
 
@@ -98,7 +98,7 @@ final class GatewayEventLoop implements OutboundListener
         final Connection connection = connections.add(channel, address, framing);
         if (connection != null)
         {
-            connection.acceptedNs = clock.nanoTime();
+            connection.activeNs = clock.nanoTime();
             filter.awaitHandshake(connection);
             startSweeps();
         }
@@ -111,10 +111,11 @@ final class GatewayEventLoop implements OutboundListener
         connections.identify(connection, address);
     }
 
-    /** Postpones the deadline of a connection whose handshakes are not complete. */
+    /** Notes the progress of a connection of the site, and postpones its deadline. */
     void allow(final Connection connection, final long durationNs)
     {
         clock.update();
+        connection.activeNs = clock.nanoTime();
         connection.deadlineNs = clock.nanoTime() + durationNs;
     }
 
@@ -130,10 +131,16 @@ final class GatewayEventLoop implements OutboundListener
         return isKept;
     }
 
+    /** The socket has accepted a part of a reply. Returns false if the connection has given its place to another. */
+    boolean onPartSent(final Connection connection)
+    {
+        return connections.endIdle(connection);
+    }
+
     /** The site has completed a reply, and the connection waits for its next request. */
     void onReplied(final Connection connection)
     {
-        connections.beginIdle(connection);
+        connections.beginIdle(connection, false);
     }
 
     /** Completes the handshakes; messages may be sent in both directions. */
@@ -299,10 +306,11 @@ final class GatewayEventLoop implements OutboundListener
             writer.notifyClosed(connection);
             connections.free(connection);
         }
-        if (connection.isUnused && clock.nanoTime() - connection.acceptedNs > UNUSED_NS)
+        if (!connection.isOpen && !connection.isIdle && clock.nanoTime() - connection.activeNs > INACTIVE_NS &&
+            (connection.isUnused || connection.isOfSite && !connection.channel.isWritable()))
         {
+            connections.beginIdle(connection, !connection.isUnused);
             connection.isUnused = false;
-            connections.beginIdle(connection);
         }
         if (!connection.isClosed)
         {

@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Passes the HTTP requests of one connection to the {@link WebSite}, until a request asks for a WebSocket. Until then
  * the connection counts as one whose handshakes are not complete: the limits of the gateway apply, and between
- * requests it is one of the {@link IdleConnections}. A request that arrives before the previous reply is complete gets
- * no reply, and the connection closes.
+ * requests, or while it reads nothing, it is one of the {@link IdleConnections}. A request that arrives before the
+ * previous reply is complete gets no reply, and the connection closes.
  */
 final class WebRequestHandler extends ChannelInboundHandlerAdapter
 {
@@ -116,7 +116,7 @@ final class WebRequestHandler extends ChannelInboundHandlerAdapter
         {
             isReplying = !(part instanceof LastHttpContent && isKeptAlive);
             loop.allow(connection, isReplying ? PART_NS : site.idleNs());
-            if (!written.isSuccess() || part instanceof LastHttpContent && !isKeptAlive)
+            if (!loop.onPartSent(connection) || !written.isSuccess() || part instanceof LastHttpContent && !isKeptAlive)
             {
                 context.close();
             }

@@ -22,6 +22,7 @@ public final class ConnectionLimits
     private final int connectionsMax;
     private final int addressConnectionsMax;
     private final Long2LongCounterMap byNetwork = new Long2LongCounterMap(0);
+    private final SpareConnections spare = new SpareConnections();
     private final MemoryBudget memory;
     private final NetworkRates creates;
     private final NetworkRates repeats;
@@ -35,6 +36,11 @@ public final class ConnectionLimits
         memory = new MemoryBudget(bufferedBytes, settings.bufferBytesMax, settings.outboundBytesMax);
         creates = new NetworkRates(settings.addressCreates);
         repeats = new NetworkRates(settings.addressRepeats);
+    }
+
+    public SpareConnections spare()
+    {
+        return spare;
     }
 
     /** Returns the memory for the data of all connections. */
@@ -53,12 +59,12 @@ public final class ConnectionLimits
     {
         if (address == null)
         {
-            final boolean hasRoom = connections < connectionsMax;
+            final boolean hasRoom = !isFull();
             connections += hasRoom ? 1 : 0;
             return hasRoom;
         }
         final long network = networkOf(address);
-        if (connections == connectionsMax || byNetwork.get(network) == addressConnectionsMax)
+        if (isFull() || byNetwork.get(network) >= addressLimit())
         {
             return false;
         }
@@ -67,10 +73,21 @@ public final class ConnectionLimits
         return true;
     }
 
+    private boolean isFull()
+    {
+        return connections >= connectionsMax + spare.count();
+    }
+
+    /** An address that may have all connections may have the spare connections too. */
+    private int addressLimit()
+    {
+        return addressConnectionsMax + (addressConnectionsMax == connectionsMax ? spare.count() : 0);
+    }
+
     /** True if an address is refused only because the total limit is reached. */
     public synchronized boolean needsRoom(final InetAddress address)
     {
-        return connections == connectionsMax && count(address) < addressConnectionsMax;
+        return isFull() && count(address) < addressLimit();
     }
 
     /** Returns the number of connections of an address. */

@@ -102,6 +102,19 @@ public final class Players
         return byUser.get(userId);
     }
 
+    /** True if a user of an account is connected to this node. This visits all players. */
+    public boolean hasAccount(final long accountId)
+    {
+        for (int slot = live.nextSetBit(0); slot >= 0; slot = live.nextSetBit(slot + 1))
+        {
+            if (slots[slot].userId != 0 && slots[slot].accountId == accountId)
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the number of connected users. */
     public int users()
     {

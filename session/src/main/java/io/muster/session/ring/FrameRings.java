@@ -1,5 +1,6 @@
 package io.muster.session.ring;
 
+import io.muster.session.limit.SpareConnections;
 import io.muster.session.overload.Overload;
 
 /**
@@ -8,8 +9,9 @@ import io.muster.session.overload.Overload;
  * @param inbound  messages from players.
  * @param outbound messages to players.
  * @param overload of the event loops.
+ * @param spare    connections that the event loops accept above their limit.
  */
-public record FrameRings(InboundRing inbound, OutboundRings outbound, Overload overload)
+public record FrameRings(InboundRing inbound, OutboundRings outbound, Overload overload, SpareConnections spare)
 {
     private static final int INBOUND_BYTES = 1 << 18;
     private static final int OUTBOUND_BYTES = 1 << 20;
@@ -17,7 +19,7 @@ public record FrameRings(InboundRing inbound, OutboundRings outbound, Overload o
     /** Creates the rings of event loops that are never late. */
     public FrameRings(final InboundRing inbound, final OutboundRings outbound)
     {
-        this(inbound, outbound, new Overload(false));
+        this(inbound, outbound, new Overload(false), new SpareConnections());
     }
 
     /**

@@ -200,6 +200,7 @@ public final class WorldNodes implements Feature
             .kind(message.kind())
             .reset(resetOf(message))
             .mayCreate(mayCreate ? BooleanType.TRUE : BooleanType.FALSE)
+            .isFull(player.login.isCreationDenied ? BooleanType.TRUE : BooleanType.FALSE)
             .name(name.text());
         message.wrapSubject(view);
         authenticate.putSubject(view, 0, view.capacity());

@@ -3,6 +3,7 @@ package io.muster.session.gateway;
 import io.muster.codecs.RefusalCode;
 import io.muster.session.RawPlayer;
 import io.muster.session.SessionFixture;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpObject;
@@ -28,18 +29,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Browsers that have loaded the page from a node with two event loops, three connections, and two for an address. */
 class IdleConnectionsTest implements WebSite
 {
+    private static final int LARGE_BYTES = 16 << 20;
+
     private final Semaphore handled = new Semaphore(0);
     private final List<AutoCloseable> sockets = new ArrayList<>();
     private final SessionFixture fixture = new SessionFixture(this,
         "session.eventLoops", "2", "session.connectionsMax", "3", "session.addressConnectionsMax", "2");
 
-    /** The reply to {@code /slow} never comes. */
+    /** The reply to {@code /slow} never comes, and that to {@code /large} is more than a socket holds. */
     @Override
     public void reply(
         final HttpRequest request, final InetAddress caller, final Function<HttpObject, ChannelFuture> out)
     {
         if (request.uri().equals("/slow"))
         {
+            handled.release();
+            return;
+        }
+        if (request.uri().equals("/large"))
+        {
+            out.apply(new DefaultFullHttpResponse(
+                HttpVersion.HTTP_1_1, HttpResponseStatus.OK, Unpooled.wrappedBuffer(new byte[LARGE_BYTES])));
             handled.release();
             return;
         }
@@ -105,6 +115,30 @@ class IdleConnectionsTest implements WebSite
         }
 
         expectEnd(silent);
+    }
+
+    @Test
+    void shouldCloseAStalledDownloadForAPlayerButAnIdleConnectionFirst() throws IOException
+    {
+        final Socket stalled = get(open("127.0.0.1"), "/large");
+        fixture.advance(1_001);
+        final Socket idle = get(open("127.0.0.1"), "/");
+        fixture.loggedIn(500);
+        expectEnd(idle);
+        fixture.await(() -> fixture.count("connections") == 2);
+
+        // A sweep must find the download first.
+        while (fixture.count("connections_evicted_total") == 1)
+        {
+            final long accepted = fixture.count("connections_accepted_total");
+            final RawPlayer player = fixture.connect();
+            fixture.await(() -> fixture.count("connections_accepted_total") > accepted);
+            player.close();
+            fixture.await(() -> fixture.count("connections") <= 2);
+        }
+
+        assertTrue(expectEnd(stalled).length() < LARGE_BYTES);
+        fixture.loggedIn(501);
     }
 
     @Test

@@ -92,7 +92,7 @@ final class AccountAdapter implements AccountMessages
         final Caller call = new Caller(packet.nodeId(), packet.connectionId(), packet.callId(), 0,
             packet.networkHigh(), packet.networkLow(), 0);
         final LoginRequest request = new LoginRequest(call, packet.kind(), packet.reset(),
-            packet.mayCreate() == BooleanType.TRUE, packet.name(),
+            packet.mayCreate() == BooleanType.TRUE, packet.isFull() == BooleanType.TRUE, packet.name(),
             new NameKey(packet.nameKeyHigh(), packet.nameKeyLow()), packet.subject(), bytesOf(packet::wrapSecret));
         if (running.add(call))
         {

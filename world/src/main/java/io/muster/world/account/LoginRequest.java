@@ -13,13 +13,15 @@ import java.util.List;
 /**
  * The contents of an {@code Authenticate} message.
  *
- * @param name cleaned by the session node, or empty.
+ * @param isFull true if the session node has no place for a new user.
+ * @param name   cleaned by the session node, or empty.
  */
 record LoginRequest(
     Caller call,
     CredentialKind kind,
     ResetStep reset,
     boolean mayCreate,
+    boolean isFull,
     String name,
     NameKey nameKey,
     String subject,
@@ -29,7 +31,7 @@ record LoginRequest(
     LoginRequest with(final String given)
     {
         final CheckedName checked = cleaned(given);
-        return new LoginRequest(call, kind, reset, mayCreate, checked.text(),
+        return new LoginRequest(call, kind, reset, mayCreate, isFull, checked.text(),
             new NameKey(checked.keyHigh(), checked.keyLow()), subject, secret);
     }
 

@@ -150,6 +150,7 @@ final class Logins
                 return passwords.refuseUnknown(request.call(), request.name() + request.subject(), request.secret());
             }
             PasswordRules.check(request.secret());
+            AccountRefusal.require(!request.isFull(), RefusalCode.ACCOUNT_UNKNOWN);
             requireChecked(isNameChecked);
             // The limit also protects the pool, so it is taken before the hash.
             takeCreation(request);

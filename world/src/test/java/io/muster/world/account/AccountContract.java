@@ -383,6 +383,18 @@ abstract class AccountContract
     }
 
     @Test
+    void shouldCreateNoAccountAndCountNoGuessForAFullSessionNode()
+    {
+        expect(NONE, world.signUp("Ada"));
+
+        expect(ACCOUNT_UNKNOWN, AccountNode.ofFullNode(world.signUp("Bob")));
+        expect(NONE, AccountNode.ofFullNode(world.signUp("Ada")));
+
+        assertEquals(1, world.count("accounts"));
+        assertEquals(0, world.count("account_guesses"));
+    }
+
+    @Test
     void shouldCountARepeatedGuessOnce()
     {
         final AccountNode other = world.start();

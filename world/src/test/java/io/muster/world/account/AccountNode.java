@@ -249,8 +249,19 @@ final class AccountNode implements WorldBackend, EventIntake
         return (buffer, encoder) -> new AuthenticateEncoder().wrapAndApplyHeader(buffer, 0, encoder).connectionId(id)
             .callId(id).nameKeyHigh(key.high()).nameKeyLow(key.low()).networkHigh(network).networkLow(0)
             .nodeId(SESSION_NODE).kind(kind).mayCreate(mayCreate ? BooleanType.TRUE : BooleanType.FALSE)
-            .reset(mayCreate ? ResetStep.NONE : reset).name(texts[0])
+            .reset(mayCreate ? ResetStep.NONE : reset).isFull(BooleanType.FALSE).name(texts[0])
             .subject(texts[1]).putSecret(secret, 0, secret.length).limit();
+    }
+
+    /** Returns an Authenticate message as a full session node sends it. */
+    static Outbox.Encoding ofFullNode(final Outbox.Encoding authenticate)
+    {
+        return (buffer, encoder) ->
+        {
+            final int length = authenticate.encode(buffer, encoder);
+            new AuthenticateEncoder().wrapAndApplyHeader(buffer, 0, encoder).isFull(BooleanType.TRUE);
+            return length;
+        };
     }
 
     static Outbox.Encoding checkName(final String name)
