@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,18 +42,20 @@ class FullServerIT
     private static final int REFUSALS = 3;
 
     private final PortBlock ports = PortBlock.claim();
-    private final String options = "--first-port " + ports.port(0) +
-        " --set session.connectionsMax=10 --set session.keyConnections=6 --set master.grace=600s";
     private final Credential device = Credential.device(Credential.newDeviceSecret());
     private final List<TestPlayer> players = new ArrayList<>();
+    private String options;
     private OperatedServer server;
     private Client inside;
     private Client outside;
 
     /** An account and two visitors have seats, and the third visitor has none. */
     @BeforeEach
-    void fill(@TempDir final Path folder) throws IOException
+    void fill(@TempDir final Path folder, final TestInfo test) throws IOException
     {
+        final int reserved = test.getDisplayName().contains("WithoutReservedConnections") ? 0 : 6;
+        options = "--first-port " + ports.port(0) + " --set session.connectionsMax=" + (4 + reserved) +
+            " --set session.keyConnections=" + reserved + " --set master.grace=600s";
         server = new OperatedServer(folder).start(options).awaitReady();
         final ClientSettings settings = new ClientSettings();
         settings.sessionNodes = server.operator.cluster().playerEndpoints().stream().map(SessionNode::of).toList();
@@ -160,6 +163,18 @@ class FullServerIT
         {
             webhook.stop(0);
         }
+    }
+
+    @Test
+    void shouldLetASecondDeviceTakeOverWithoutReservedConnections()
+    {
+        shouldLetASecondDeviceTakeOverFromAConnectedOne();
+        final Credential password = Credential.name("Fay", "a long password of Fay");
+        final TestPlayer newcomer = new TestPlayer(outside, "Fay", (it) -> it.account().loginOrCreate(password, "Fay"));
+
+        await(List.of(newcomer), (it) -> it.fullRefusals() >= REFUSALS, inside, outside);
+
+        assertEquals(1, server.operator.awaitApi().get("/v1/accounts").path("items").size());
     }
 
     private void expectRefused(final TestPlayer newcomer)
