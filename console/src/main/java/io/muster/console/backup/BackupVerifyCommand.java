@@ -1,6 +1,7 @@
 package io.muster.console.backup;
 
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.progress.ProgressLine;
 import io.muster.replay.backup.BackupDamage;
 import io.muster.replay.backup.BackupManifest;
 import io.muster.replay.backup.BackupText;
@@ -66,7 +67,7 @@ final class BackupVerifyCommand implements Callable<Integer>
 
     private int verify(final Path backup, final String place)
     {
-        final BackupDamage damage = BackupDamage.find(backup);
+        final BackupDamage damage = BackupDamage.find(backup, true, new ProgressLine(spec.commandLine().getErr()));
         if (damage != null)
         {
             throw damage.exception(backup);

@@ -4,6 +4,7 @@ import io.muster.console.command.MusterCommand;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.MasterMembers;
+import io.muster.operations.progress.ProgressLine;
 import io.muster.replay.backup.BackupDamage;
 import io.muster.replay.backup.RatingFiles;
 import io.muster.replay.backup.S3Location;
@@ -149,7 +150,8 @@ public final class RestoreCommand implements MusterCommand
         final Path backup, final TargetDirectories targets, final long positionMax, final long timeMaxMs)
     {
         final PrintWriter out = spec.commandLine().getOut();
-        final BackupDamage damage = BackupDamage.find(backup, !storeChoice.isLeftOut);
+        final ProgressLine progress = new ProgressLine(spec.commandLine().getErr());
+        final BackupDamage damage = BackupDamage.find(backup, !storeChoice.isLeftOut, progress);
         if (damage != null && !damage.isAfter(positionMax, timeMaxMs))
         {
             throw damage.exception(backup);
@@ -169,7 +171,7 @@ public final class RestoreCommand implements MusterCommand
                 return 0;
             }
             final NewHistory history = NewHistory.begin(point, files.log());
-            final List<Path> renamed = targets.write((dir) -> write(dir, point, history, files));
+            final List<Path> renamed = targets.write((dir) -> write(dir, point, history, files, progress));
             renamed.forEach((dir) -> out.println("Renamed   " + dir));
             targets.directories().forEach((dir) -> out.println("Restored  " + dir));
             store.ifPresent((target) -> target.write(out));
@@ -216,12 +218,16 @@ public final class RestoreCommand implements MusterCommand
     }
 
     private static void write(
-        final Path dir, final RestorePoint point, final NewHistory history, final ReplicaFiles files)
+        final Path dir,
+        final RestorePoint point,
+        final NewHistory history,
+        final ReplicaFiles files,
+        final ProgressLine progress)
     {
         try (ReplicaWriter writer = new ReplicaWriter(dir, files.log().segmentBytes()))
         {
             writer.write(point.engine(), history, files.log(), ReplicaWriter.mtuOf(files));
         }
-        VersionCopies.restore(files.dir(), point.engine().versions().names(), dir);
+        VersionCopies.restore(files.dir(), point.engine().versions().names(), dir, progress);
     }
 }

@@ -26,6 +26,12 @@ public record PageContent(String hash, int length)
     /** Reads a file of at most {@link PageIndex#BYTES_MAX}. */
     public static PageContent of(final Path file) throws IOException
     {
+        return of(Files.newInputStream(file));
+    }
+
+    /** Does the same for the stream of a file, and closes the stream. */
+    public static PageContent of(final InputStream file) throws IOException
+    {
         final MessageDigest digest = newDigest();
         final int length = (int)read(file, digest);
         return new PageContent(HexFormat.of().formatHex(digest.digest()), length);
@@ -46,7 +52,12 @@ public record PageContent(String hash, int length)
     /** Adds a file to a digest, and returns its length. */
     public static long read(final Path file, final MessageDigest digest) throws IOException
     {
-        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest))
+        return read(Files.newInputStream(file), digest);
+    }
+
+    private static long read(final InputStream file, final MessageDigest digest) throws IOException
+    {
+        try (InputStream in = new DigestInputStream(file, digest))
         {
             return in.transferTo(OutputStream.nullOutputStream());
         }

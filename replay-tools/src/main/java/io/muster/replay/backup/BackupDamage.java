@@ -3,13 +3,19 @@ package io.muster.replay.backup;
 import io.muster.master.recording.CorruptionException;
 import io.muster.master.recording.RecordingLayout;
 import io.muster.master.recording.ReplicaFiles;
+import io.muster.node.disk.BlockGzip;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.progress.ProgressLine;
+import io.muster.operations.progress.ReadProgress;
 import io.muster.replay.log.LogReader;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -31,31 +37,38 @@ public record BackupDamage(String place, long wholePosition, long wholeTimeMs)
      */
     public static BackupDamage find(final Path backup)
     {
-        return find(backup, true);
+        return find(backup, true, new ProgressLine(new PrintWriter(Writer.nullWriter())));
     }
 
     /** Does the same. @param withStore false to pass over the databases and the ratings. */
-    public static BackupDamage find(final Path backup, final boolean withStore)
+    public static BackupDamage find(final Path backup, final boolean withStore, final ProgressLine line)
     {
         final BackupManifest manifest = BackupManifest.read(backup);
+        final List<BackupFile> files =
+            manifest.files().stream().filter((file) -> withStore || !file.isDatabase() && !file.isRatings()).toList();
         BackupDamage first = null;
-        for (final BackupFile file : manifest.files())
+        try (ReadProgress progress =
+            new ReadProgress(line, "checking the backup", files.stream().mapToLong(BackupFile::bytes).sum()))
         {
-            final long offset = withStore || !file.isDatabase() && !file.isRatings() ? differenceOf(backup, file) : -1;
-            if (offset >= 0)
+            for (final BackupFile file : files)
             {
-                final BackupDamage damage = of(backup, manifest, file, offset);
-                first = first == null || damage.wholePosition < first.wholePosition ? damage : first;
+                final long offset = differenceOf(backup, file, progress);
+                if (offset >= 0)
+                {
+                    final BackupDamage damage = of(backup, manifest, file, offset);
+                    first = first == null || damage.wholePosition < first.wholePosition ? damage : first;
+                }
             }
         }
         return first;
     }
 
-    private static long differenceOf(final Path backup, final BackupFile file)
+    private static long differenceOf(final Path backup, final BackupFile file, final ReadProgress progress)
     {
         try
         {
-            return file.firstDifference(BackupFile.of(backup, backup.resolve(file.name())));
+            return file.firstDifference(
+                BackupFile.of(file.name(), progress.count(BlockGzip.open(backup.resolve(file.name())))));
         }
         catch (final IOException missingOrUnreadable)
         {

@@ -9,8 +9,11 @@ import io.muster.node.version.PageIndex;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.VersionTransfer;
 import io.muster.operations.master.MasterPages;
+import io.muster.operations.progress.ProgressLine;
+import io.muster.operations.progress.ReadProgress;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,9 +131,12 @@ public final class VersionCopies
     }
 
     /** Copies versions from a backup into the directory of a master. */
-    public static void restore(final Path backup, final long[] versions, final Path masterDir)
+    public static void restore(final Path backup, final long[] versions, final Path masterDir, final ProgressLine line)
     {
-        try
+        final List<PageContent> contents =
+            contentsOf(backup, versions).stream().filter((it) -> Files.exists(it.in(backup))).toList();
+        try (ReadProgress progress =
+            new ReadProgress(line, "restoring the pages", contents.stream().mapToLong(PageContent::length).sum()))
         {
             for (final VersionFile file : filesOf(versions))
             {
@@ -141,12 +147,12 @@ public final class VersionCopies
                         DurableFiles.createDirectories(masterDir.resolve(VersionFile.FOLDER)).resolve(file.name()));
                 }
             }
-            for (final PageContent content : contentsOf(backup, versions))
+            for (final PageContent content : contents)
             {
-                if (Files.exists(content.in(backup)))
+                try (InputStream in = progress.count(Files.newInputStream(content.in(backup))))
                 {
                     DurableFiles.createDirectories(content.in(masterDir).getParent());
-                    DurableFiles.copy(content.in(backup), content.in(masterDir));
+                    DurableFiles.write(content.in(masterDir), in::transferTo);
                 }
             }
         }

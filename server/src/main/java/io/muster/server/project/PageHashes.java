@@ -4,6 +4,7 @@ import io.muster.node.disk.DurableFiles;
 import io.muster.node.version.PageContent;
 import io.muster.node.version.PageIndex;
 import io.muster.operations.progress.ProgressLine;
+import io.muster.operations.progress.ReadProgress;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,7 +26,6 @@ import java.util.stream.Collectors;
 record PageHashes(Path memo)
 {
     private static final long REMEMBERED_BYTES_MIN = 64 << 10;
-    private static final long QUIET_BYTES_MAX = 64 << 20;
     /** A file that has changed so recently may change again within the resolution of its time. */
     private static final long SETTLE_MS = 2_000;
 
@@ -35,29 +35,23 @@ record PageHashes(Path memo)
         final Map<String, String> known = recall();
         final Map<String, String> found = new TreeMap<>();
         final SortedMap<String, PageContent> index = new TreeMap<>();
-        final ProgressLine progress = new ProgressLine(new PrintWriter(System.err));
-        long done = 0;
-        long readBytes = 0;
-        for (final Map.Entry<String, Path> it : files.entrySet())
+        try (ReadProgress progress =
+            new ReadProgress(new ProgressLine(new PrintWriter(System.err)), "reading the page", bytes))
         {
-            final long length = Files.size(it.getValue());
-            final String stamp = length < REMEMBERED_BYTES_MIN ? "" : stampOf(it.getValue());
-            readBytes += known.containsKey(stamp) ? 0 : length;
-            if (readBytes > QUIET_BYTES_MAX)
+            for (final Map.Entry<String, Path> it : files.entrySet())
             {
-                final long doneMib = done >> 20;
-                progress.update(() -> "reading the page, " + doneMib + " of " + (bytes >> 20) + " MiB");
-            }
-            final PageContent content = known.containsKey(stamp) ?
-                new PageContent(known.get(stamp), (int)length) : PageContent.of(it.getValue());
-            index.put(it.getKey(), content);
-            done += length;
-            if (!stamp.isEmpty())
-            {
-                found.put(stamp, content.hash());
+                final long length = Files.size(it.getValue());
+                final String stamp = length < REMEMBERED_BYTES_MIN ? "" : stampOf(it.getValue());
+                progress.skip(known.containsKey(stamp) ? length : 0);
+                final PageContent content = known.containsKey(stamp) ? new PageContent(known.get(stamp), (int)length) :
+                    PageContent.of(progress.count(Files.newInputStream(it.getValue())));
+                index.put(it.getKey(), content);
+                if (!stamp.isEmpty())
+                {
+                    found.put(stamp, content.hash());
+                }
             }
         }
-        progress.clear();
         if (memo != null && !found.equals(known))
         {
             DurableFiles.createDirectories(memo.toAbsolutePath().getParent());
