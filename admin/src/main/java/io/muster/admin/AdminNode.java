@@ -10,6 +10,7 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemNanoClock;
 
 import java.io.PrintStream;
+import java.util.function.LongUnaryOperator;
 
 /** The admin API and the web console as one of several nodes of a process. */
 public final class AdminNode implements Node
@@ -18,6 +19,7 @@ public final class AdminNode implements Node
     private final PrintStream auditOut;
     private final NodeAlerts alerts;
 
+    private LongUnaryOperator scratchRoom = AdminServer.UNLIMITED;
     private AdminServer server;
 
     /**
@@ -29,6 +31,12 @@ public final class AdminNode implements Node
         this.alerts = alerts;
         this.settings = AdminSettings.of(settings);
         this.auditOut = auditOut;
+    }
+
+    /** @param room makes room for a temporary file of some bytes, and returns the bytes that may be written. */
+    public void limitUploads(final LongUnaryOperator room)
+    {
+        scratchRoom = room;
     }
 
     public String host()
@@ -56,7 +64,7 @@ public final class AdminNode implements Node
     @Override
     public String start(final ErrorHandler onFailure)
     {
-        server = AdminServer.start(settings, auditOut, SystemNanoClock.INSTANCE, alerts);
+        server = AdminServer.start(settings, auditOut, SystemNanoClock.INSTANCE, alerts, scratchRoom);
         return "admin " + url();
     }
 

@@ -30,10 +30,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongUnaryOperator;
 
 /** The HTTP server of the admin API. Closing it closes all connections. */
 public final class AdminServer implements AutoCloseable
 {
+    /** The room for uploads of an API that shares no disk with a master. */
+    static final LongUnaryOperator UNLIMITED = (neededBytes) -> Long.MAX_VALUE;
 
     private static final int START_S = 60;
     private static final int WORKERS = 16;
@@ -68,7 +71,7 @@ public final class AdminServer implements AutoCloseable
      */
     public static AdminServer start(final AdminSettings settings, final PrintStream auditOut, final NanoClock clock)
     {
-        return start(settings, auditOut, clock, null);
+        return start(settings, auditOut, clock, null, UNLIMITED);
     }
 
     /** @param ofServerOrNull the alerts of the server that contains this API. Its master exports them. */
@@ -76,7 +79,8 @@ public final class AdminServer implements AutoCloseable
         final AdminSettings settings,
         final PrintStream auditOut,
         final NanoClock clock,
-        final NodeAlerts ofServerOrNull)
+        final NodeAlerts ofServerOrNull,
+        final LongUnaryOperator scratchRoom)
     {
         final boolean isInServer = ofServerOrNull != null;
         final NodeAlerts alerts = isInServer ? ofServerOrNull : new NodeAlerts();
@@ -97,8 +101,8 @@ public final class AdminServer implements AutoCloseable
                 new RequestCredentials(new Authenticator(settings.tokenFile(), tokens, clock));
             final AuditLog audit = new AuditLog(auditOut);
             final Router router = new ApiRouter(vertx, audit, credentials,
-                new ApiHandlers(cluster, tokens, settings, monitor, clock), new EventStreams(vertx, cluster, monitor))
-                .router(contract);
+                new ApiHandlers(cluster, tokens, settings, monitor, clock, scratchRoom),
+                new EventStreams(vertx, cluster, monitor)).router(contract);
             final ConsoleFiles files = new ConsoleFiles();
             final BackupWatch backups =
                 new BackupWatch(Path.of(settings.backupDir()), clock, BackupWatch::inBackground);

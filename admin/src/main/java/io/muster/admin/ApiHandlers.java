@@ -23,6 +23,7 @@ import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 
 import static io.muster.node.text.PlainJson.JSON;
 
@@ -42,7 +43,7 @@ final class ApiHandlers
     private final VersionCalls versions;
 
     ApiHandlers(final LocalCluster masters, final TokenFile tokenFile, final AdminSettings settings,
-        final ClusterMonitor monitor, final NanoClock clock)
+        final ClusterMonitor monitor, final NanoClock clock, final LongUnaryOperator scratchRoom)
     {
         this.settings = settings;
         this.monitor = monitor;
@@ -54,7 +55,7 @@ final class ApiHandlers
         operations = new OperationCalls(masters, cluster, settings);
         tokens = new TokenCalls(tokenFile, cluster.operations());
         world = new WorldEndpoints(cluster.world());
-        versions = new VersionCalls(cluster, recordings);
+        versions = new VersionCalls(cluster, recordings, scratchRoom);
     }
 
     VersionCalls versions()

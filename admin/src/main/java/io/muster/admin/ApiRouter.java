@@ -105,7 +105,8 @@ final class ApiRouter
             case "uploadVersion", "uploadPageParts" ->
                 route.addHandler((context) -> context.fail(HttpURLConnection.HTTP_NOT_FOUND));
             case "getVersionFile" -> route.addHandler((context) -> handlers.versions()
-                .download(vertx, context.pathParam("file"), secured(context)).onFailure(context::fail));
+                .download(vertx, context.pathParam("file"), context.request(), secured(context),
+                context.get(IS_HEAD, false)).onFailure(context::fail));
             case "beginSession" -> route.addHandler((context) -> changeSession(context, credentials::beginSession));
             case "endSession" -> route.addHandler((context) -> changeSession(context, credentials::endSession));
             default ->

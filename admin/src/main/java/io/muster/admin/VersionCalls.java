@@ -6,11 +6,13 @@ import io.muster.admin.recorded.Recordings;
 import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.version.PageIndex;
 import io.muster.node.version.PagePart;
 import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.Bundle;
 import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.DirectCluster;
+import io.muster.operations.cluster.PortableJar;
 import io.muster.replay.instance.VersionCheck;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
 
 import static io.muster.node.text.PlainJson.JSON;
 
@@ -32,11 +35,13 @@ final class VersionCalls
 {
     private final DirectCluster cluster;
     private final Recordings recordings;
+    private final LongUnaryOperator scratchRoom;
     /** The latest check; never changed after it was published. */
     private volatile ObjectNode check = Cluster.arguments();
 
-    VersionCalls(final DirectCluster cluster, final Recordings recordings)
+    VersionCalls(final DirectCluster cluster, final Recordings recordings, final LongUnaryOperator scratchRoom)
     {
+        this.scratchRoom = scratchRoom;
         this.cluster = cluster;
         this.recordings = recordings;
     }
@@ -45,9 +50,18 @@ final class VersionCalls
     Future<ApiReply> upload(final Vertx vertx, final HttpServerRequest request)
     {
         admit(request, VersionFile.BYTES_MAX, (length) -> Bundle.tooLarge("", length));
+        final long length = Long.parseLong(request.getHeader("Content-Length"));
+        return vertx.executeBlocking(() -> scratchRoom.applyAsLong(length), false).compose((room) -> room < length ?
+            Future.failedFuture(ErrorCode.VERSION_NOT_STORED.exception("the disk has no room: the jar needs " +
+            -(-length >> 20) + " MiB, and " + (room >> 20) + " MiB are left above master.diskLow")) :
+            receive(vertx, request));
+    }
+
+    private Future<ApiReply> receive(final Vertx vertx, final HttpServerRequest request)
+    {
         return withScratch(vertx, (file) -> vertx.fileSystem().open(file, new OpenOptions()).compose(request::pipeTo)
             .recover((cut) -> Future.failedFuture(ErrorCode.VERSION_INCOMPLETE.exception("the upload was cut off")))
-            .compose((whole) -> vertx.executeBlocking(() -> cluster.upload(Path.of(file)), false))
+            .compose((whole) -> vertx.executeBlocking(() -> PortableJar.upload(cluster, Path.of(file)), false))
             .map((version) -> ApiReply.of(Cluster.arguments().put("version", version))));
     }
 
@@ -83,13 +97,25 @@ final class VersionCalls
         }
     }
 
-    Future<Void> download(final Vertx vertx, final String name, final HttpServerResponse response)
+    /** A jar gets its large page, so that another cluster can deploy it. @param isHead true to send no body. */
+    Future<Void> download(
+        final Vertx vertx,
+        final String name,
+        final HttpServerRequest request,
+        final HttpServerResponse response,
+        final boolean isHead)
     {
+        final boolean wantsPage = !PortableJar.BUNDLE_TYPE.equals(request.getHeader("Accept"));
         return withScratch(vertx, (file) -> vertx.executeBlocking(() ->
         {
             cluster.download(VersionFile.of(name), Path.of(file));
-            return file;
-        }, false).compose((fetched) -> response.putHeader("Content-Type", "application/zip").sendFile(fetched)));
+            return wantsPage && !PageIndex.of(Path.of(file)).isEmpty();
+        }, false).compose((addsPage) ->
+        {
+            response.putHeader("Content-Type", "application/zip");
+            return !addsPage ? response.sendFile(file) : isHead ? response.setChunked(true).end() :
+                StreamedBody.send(response, (out) -> cluster.writeWithPage(Path.of(file), out));
+        }));
     }
 
     private static <T> Future<T> withScratch(final Vertx vertx, final Function<String, Future<T>> task)

@@ -828,6 +828,9 @@ paths:
     get:
       operationId: getVersionFile
       summary: The jar of a version as NAME.jar, or what its clients may read as NAME.zip.
+      description: >-
+        The jar has the files of a large page too, so that another cluster can deploy it. With the header
+        "Accept: application/vnd.muster.bundle+zip" the jar only lists these files.
       x-role: deployer
       parameters:
         - name: file

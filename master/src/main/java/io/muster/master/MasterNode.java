@@ -18,6 +18,7 @@ import io.muster.master.settings.EngineSettingsParser;
 import io.muster.master.settings.SettingRequests;
 import io.muster.master.version.VersionFolder;
 import io.muster.master.version.VersionKeeper;
+import io.muster.master.version.VersionRoom;
 import io.muster.node.BuildVersion;
 import io.muster.node.NodeResources;
 import io.muster.node.alert.NodeAlerts;
@@ -61,6 +62,7 @@ public final class MasterNode implements Node
     private static final long DISK_MARGIN_BYTES = 192L << 20;
 
     private final MasterSettings settings;
+    private final VersionRoom versionRoom;
     private final VersionFolder versionFolder;
     private final NodeAlerts alerts;
     private final Counters counters = new Counters();
@@ -78,7 +80,9 @@ public final class MasterNode implements Node
     {
         this.alerts = alerts;
         this.settings = new MasterSettings(settings);
-        versionFolder = new VersionFolder(this.settings.dir, this.settings.node.diskBytesMin);
+        versionRoom = new VersionRoom(
+            this.settings.dir, this.settings.disk.lowBytes(), this.settings.node.diskBytesMin, diskBytesMin());
+        versionFolder = new VersionFolder(this.settings.dir, versionRoom);
     }
 
     public static void main(final String[] args)
@@ -90,6 +94,11 @@ public final class MasterNode implements Node
     public long diskBytesMin()
     {
         return Math.max(settings.node.diskBytesMin, settings.disk.lowBytes() + DISK_MARGIN_BYTES);
+    }
+
+    public VersionRoom versionRoom()
+    {
+        return versionRoom;
     }
 
     /** A master that has run must be able to start again with the space with which it would have continued. */

@@ -13,10 +13,10 @@ import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
 import io.muster.operations.cluster.Bundle;
 import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.PageUpload;
 import io.muster.operations.cluster.VersionParts;
 import io.muster.operations.progress.ProgressLine;
 import io.muster.server.project.Project;
-import io.muster.server.release.PageUpload;
 import io.muster.server.release.Release;
 import io.muster.server.release.StartDeployment;
 
@@ -256,7 +256,8 @@ final class ServedProject implements AutoCloseable
      */
     private void sendPage(final Cluster cluster)
     {
-        if (project.page().isEmpty() || PageIndex.of(project.bundle()).isEmpty())
+        final Path files = PageIndex.of(project.bundle()).isEmpty() ? null : project.pageFiles().orElse(null);
+        if (files == null)
         {
             return;
         }
@@ -267,12 +268,11 @@ final class ServedProject implements AutoCloseable
         }
         try
         {
-            PageUpload.send(cluster, project.bundle(), project.page().get(), new ProgressLine())
-                .ifPresent(System.out::println);
+            PageUpload.send(cluster::store, project.bundle(), files, new ProgressLine()).ifPresent(System.out::println);
         }
         catch (final CodedException ex)
         {
-            if (jar == null || watcher.isShutdown())
+            if (jar == null || project.page().isEmpty() || watcher.isShutdown())
             {
                 throw ex;
             }

@@ -115,6 +115,8 @@ public final class Server implements Node
         admin = new AdminNode(adminSettings, options.auditOut(), alerts);
         backups = new BackupSchedule(settings.ofServer(), plan, Path.of(admin.backupDir()), budgetSettings(), alerts,
             options.launcher());
+        master.versionRoom().useBudget(backups.budget::makeRoomForUpload);
+        admin.limitUploads(master.versionRoom()::forScratch);
         notifications = new AlertSender(new AlertSettings(settings.ofServer(), () -> settings.of(ProcessKind.WORLD)),
             plan.data().resolve("alerts.json"), alerts, Settings::printWarning);
         directory = new ServerDirectory(plan);

@@ -9,11 +9,11 @@ import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.Bundle;
 import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.ClusterCall;
+import io.muster.operations.cluster.PageUpload;
 import io.muster.operations.cluster.VersionParts;
 import io.muster.operations.progress.ProgressLine;
 import io.muster.server.project.BundleWriter;
 import io.muster.server.project.Project;
-import io.muster.server.release.PageUpload;
 import io.muster.server.release.Release;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
@@ -130,7 +130,8 @@ public final class DeployCommand implements MusterCommand
     private void sendPage(final Cluster cluster, final Release release)
     {
         final PrintWriter err = spec.commandLine().getErr();
-        project().page().flatMap((folder) -> PageUpload.send(cluster, release.bundle, folder, new ProgressLine(err)))
+        project().pageFiles()
+            .flatMap((files) -> PageUpload.send(cluster::store, release.bundle, files, new ProgressLine(err)))
             .ifPresent(err::println);
     }
 

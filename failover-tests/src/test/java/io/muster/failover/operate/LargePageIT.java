@@ -1,9 +1,11 @@
 package io.muster.failover.operate;
 
+import io.muster.console.local.LocalAdminApi;
 import io.muster.node.Await;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
 import io.muster.node.version.PageContent;
+import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.PortBlock;
 import io.muster.server.project.Project;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +17,12 @@ import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,6 +79,43 @@ class LargePageIT
             awaitPage("first page");
             assertEquals("end 1", endOf("/film.mp4"));
         }
+    }
+
+    @Test
+    void shouldDeployADownloadedVersionOnAnotherServer() throws IOException
+    {
+        release = new StudioProject(folder.resolve("release")).write("web/public/index.html", "first page");
+        Project.of(StudioProject.in(folder).root(), folder.resolve("build"), false)
+            .build("", release.root().resolve("game.jar"));
+        writeMedia("film.mp4", FILM_BYTES, "end 1");
+        try (ports; OperatedServer started = new OperatedServer(folder))
+        {
+            server = started;
+            final String first = StudioProject.versionIn(server.start(options + "release").awaitReady().log());
+            writeMedia("film.mp4", 5 << 20, "end 2");
+            final String second = StudioProject.versionIn(server.operator.runRemote("deploy release"));
+            callApi("/files/" + first + ".jar", "first.jar", BodyPublishers.noBody());
+            callApi("/files/" + second + ".jar", "second.jar", BodyPublishers.noBody());
+            server.down();
+            FileTrees.delete(folder.resolve("data"));
+
+            expect(first, server.start(options + "first.jar").awaitReady().log());
+            assertEquals("end 1", endOf("/film.mp4"));
+            expect(second, Files.readString(callApi("", "reply", BodyPublishers.ofFile(folder.resolve("second.jar")))));
+            assertEquals("", server.operator.execute(server.operator.remote("deploy second.jar")).err()
+                .lines().filter((line) -> line.startsWith("Sent ")).findAny().orElse(""));
+            Await.until(Operator.COMMAND_S, server::log, () -> endOf("/film.mp4").equals("end 2"));
+        }
+    }
+
+    /** Writes the reply of a route below {@code /v1/versions} into a file. A call without a body is a GET. */
+    private Path callApi(final String path, final String file, final BodyPublisher body) throws IOException
+    {
+        final Path data = folder.resolve("data");
+        final HttpRequest request = HttpRequest.newBuilder(URI.create(LocalAdminApi.url(data) + "/v1/versions" + path))
+            .header("Authorization", "Bearer " + Files.readString(LocalAdminApi.tokenFile(data)).strip())
+            .version(HttpClient.Version.HTTP_1_1).method(body.contentLength() == 0 ? "GET" : "POST", body).build();
+        return HttpClient.newHttpClient().sendAsync(request, BodyHandlers.ofFile(folder.resolve(file))).join().body();
     }
 
     private void deployChanges(final Operator operator) throws IOException

@@ -41,14 +41,13 @@ final class ContentFolder
     /** The hashes of the unfinished files so far. Reading a large file at its end would outlast the request. */
     private final Map<String, MessageDigest> digests = new HashMap<>();
     private final Path folder;
-    private final long freeBytesMin;
+    private final VersionRoom room;
     private final EpochClock clock;
 
-    /** @param freeBytesMin the space that the contents must leave to the log. */
-    ContentFolder(final Path folder, final long freeBytesMin, final EpochClock clock)
+    ContentFolder(final Path folder, final VersionRoom room, final EpochClock clock)
     {
         this.folder = folder;
-        this.freeBytesMin = freeBytesMin;
+        this.room = room;
         this.clock = clock;
     }
 
@@ -64,11 +63,11 @@ final class ContentFolder
         {
             final List<PagePart> parts = PagePart.decode(request.body());
             final long needed = parts.stream().map(PagePart::content).mapToLong(this::neededBytes).sum();
-            final long room = roomBytes();
-            if (needed > room)
+            final long roomBytes = makeRoom(needed);
+            if (needed > roomBytes)
             {
-                return PageReply.of(HttpURLConnection.HTTP_UNAVAILABLE, PageTransfer.NO_ROOM + ": the page needs " +
-                    -(-needed >> 20) + " MiB more, and " + (room >> 20) + " MiB are free above node.diskMin\n");
+                return PageReply.of(HttpURLConnection.HTTP_UNAVAILABLE,
+                    PageTransfer.NO_ROOM + ": " + VersionRoom.lackOf("the page", needed, roomBytes) + "\n");
             }
             final ByteBuffer reply = ByteBuffer.allocate(parts.size() * Integer.BYTES);
             for (final PagePart part : parts)
@@ -93,10 +92,11 @@ final class ContentFolder
             BLOCK_BYTES + content.length() - pathOf(content.hash() + UPLOAD).toFile().length();
     }
 
-    /** Returns the space that further contents may take. */
-    long roomBytes() throws IOException
+    /** Makes room for further contents, and returns the space that they may take. */
+    long makeRoom(final long neededBytes) throws IOException
     {
-        return Math.max(0, Files.getFileStore(DurableFiles.createDirectories(folder)).getUsableSpace() - freeBytesMin);
+        DurableFiles.createDirectories(folder);
+        return room.forPage(neededBytes);
     }
 
     private int store(final PagePart part) throws IOException

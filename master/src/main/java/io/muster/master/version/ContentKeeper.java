@@ -120,7 +120,7 @@ final class ContentKeeper
             // Without peers, the next deployment sends the content again.
             Files.delete(file);
         }
-        if (folder.roomBytes() < content.length())
+        if (folder.makeRoom(content.length()) < content.length())
         {
             throw new IOException("the disk has no room");
         }

@@ -28,20 +28,19 @@ public final class VersionFolder
     private static final String UPLOAD = ".upload";
 
     private final Path folder;
-    private final long freeBytesMin;
+    private final VersionRoom room;
     private final ContentFolder contents;
 
-    /** @param freeBytesMin the space that a file must leave to the log. */
-    public VersionFolder(final Path masterDir, final long freeBytesMin)
+    public VersionFolder(final Path masterDir, final VersionRoom room)
     {
-        this(masterDir, freeBytesMin, SystemEpochClock.INSTANCE);
+        this(masterDir, room, SystemEpochClock.INSTANCE);
     }
 
-    VersionFolder(final Path masterDir, final long freeBytesMin, final EpochClock clock)
+    VersionFolder(final Path masterDir, final VersionRoom room, final EpochClock clock)
     {
         folder = masterDir.resolve(VersionFile.FOLDER);
-        this.freeBytesMin = freeBytesMin;
-        contents = new ContentFolder(folder.resolve(PageContent.FOLDER), freeBytesMin, clock);
+        this.room = room;
+        contents = new ContentFolder(folder.resolve(PageContent.FOLDER), room, clock);
     }
 
     public StatusPage addTo(final StatusPage page)
@@ -85,12 +84,13 @@ public final class VersionFolder
     private PageReply write(final VersionFile file, final int offset, final int length, final byte[] part)
         throws IOException
     {
-        if (Files.getFileStore(DurableFiles.createDirectories(folder)).getUsableSpace() <
-            freeBytesMin + length - offset)
+        final long roomBytes = room.forBundle(length - offset);
+        if (roomBytes < length - offset)
         {
-            return PageReply.of(HttpURLConnection.HTTP_UNAVAILABLE, "its disk would have less than node.diskMin\n");
+            return PageReply.of(HttpURLConnection.HTTP_UNAVAILABLE,
+                PageTransfer.NO_ROOM + ": " + VersionRoom.lackOf("the file", length - offset, roomBytes) + "\n");
         }
-        final Path upload = folder.resolve(file.name() + UPLOAD);
+        final Path upload = DurableFiles.createDirectories(folder).resolve(file.name() + UPLOAD);
         try (RandomAccessFile out = new RandomAccessFile(upload.toFile(), "rw"))
         {
             out.setLength(length);

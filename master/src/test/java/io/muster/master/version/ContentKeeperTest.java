@@ -100,6 +100,26 @@ class ContentKeeperTest
     }
 
     @Test
+    void shouldLeaveTheSpaceAtWhichTheMasterStopsWhateverElseIsSet() throws IOException
+    {
+        final VersionRoom room = new VersionRoom(root, root.toFile().getTotalSpace(), 0, 0);
+
+        assertEquals(List.of(0L, 0L, 0L), List.of(room.forBundle(1), room.forPage(1), room.forScratch(1)));
+    }
+
+    @Test
+    void shouldAskTheBudgetOfAServerForTheMissingBytes()
+    {
+        final VersionRoom room = new VersionRoom(root, 0, 0, 0);
+        start(room);
+        room.useBudget((neededBytes) -> neededBytes - 1);
+        assertThrows(CodedException.class, () -> store(map, 0, ""));
+
+        room.useBudget((neededBytes) -> neededBytes);
+        assertEquals(PagePart.WHOLE, store(map, 0, "0123456789"));
+    }
+
+    @Test
     void shouldStoreOnAMajorityOnly()
     {
         start(0);
@@ -162,7 +182,12 @@ class ContentKeeperTest
 
     private void start(final long freeBytesMin)
     {
-        final VersionFolder folder = new VersionFolder(root.resolve("master-" + folders.size()), freeBytesMin, clock);
+        start(new VersionRoom(root, 0, freeBytesMin, freeBytesMin));
+    }
+
+    private void start(final VersionRoom room)
+    {
+        final VersionFolder folder = new VersionFolder(root.resolve("master-" + folders.size()), room, clock);
         final HttpPageServer server = new HttpPageServer("127.0.0.1", 0, AccessToken.read("token", token))
             .command(PageTransfer.PUT, PagePart.REQUEST_BYTES_MAX, folder.contents()::put)
             .get(VersionTransfer.GET, folder::get).start(() -> {});

@@ -10,10 +10,13 @@ import io.muster.node.status.HttpCaller.HttpReply;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -122,7 +125,42 @@ public final class VersionTransfer
         fetch(content.hash(), content::isIn, target);
     }
 
+    /**
+     * Writes a content to a stream, and needs no disk. Each part comes from any master that has it.
+     *
+     * @throws CodedException VERSION_NOT_STORED; the stream may then have wrong bytes.
+     */
+    public void copy(final PageContent content, final OutputStream out) throws IOException
+    {
+        final MessageDigest digest = PageContent.newDigest();
+        for (int offset = 0; offset < content.length(); offset += PART_BYTES)
+        {
+            final String page = GET + "?file=" + content.hash() + "&offset=" + offset;
+            final byte[] part = fromAnyMaster(content.hash(), (master) -> send(master, page, null).body());
+            digest.update(part);
+            out.write(part);
+        }
+        if (!HexFormat.of().formatHex(digest.digest()).equals(content.hash()))
+        {
+            throw ErrorCode.VERSION_NOT_STORED.exception("a master's copy of " + content.hash() + " is damaged");
+        }
+    }
+
     private void fetch(final String name, final Predicate<Path> isWhole, final Path target)
+    {
+        fromAnyMaster(name, (master) ->
+        {
+            get(master, name, isWhole, target);
+            return target;
+        });
+    }
+
+    private interface MasterRead<T>
+    {
+        T from(Member master) throws IOException;
+    }
+
+    private <T> T fromAnyMaster(final String name, final MasterRead<T> read)
     {
         final List<String> problems = new ArrayList<>();
         for (int first = lastSource, i = 0; i < masters.size(); i++)
@@ -130,9 +168,9 @@ public final class VersionTransfer
             final Member master = masters.get((first + i) % masters.size());
             try
             {
-                get(master, name, isWhole, target);
+                final T result = read.from(master);
                 lastSource = masters.indexOf(master);
-                return;
+                return result;
             }
             catch (final IOException ex)
             {

@@ -63,12 +63,18 @@ public final class ZipFiles
         {
             for (final String path : new TreeSet<>(paths))
             {
-                final ZipEntry entry = new ZipEntry(path);
-                entry.setTimeLocal(FIXED_TIME);
-                out.putNextEntry(entry);
+                out.putNextEntry(entryOf(path));
                 contents.apply(path).writeTo(out);
             }
         }
+    }
+
+    /** Returns an entry that does not depend on the time. */
+    public static ZipEntry entryOf(final String path)
+    {
+        final ZipEntry entry = new ZipEntry(path);
+        entry.setTimeLocal(FIXED_TIME);
+        return entry;
     }
 
     /**

@@ -106,12 +106,13 @@ public final class AdminClient
         return send(path, Map.of("Authorization", token.header(), "Content-Type", "application/octet-stream"), body);
     }
 
-    /** Writes the reply to a GET into a file. */
+    /** Writes a file of a version, without its large page. */
     void download(final String path, final Path target)
     {
         try
         {
-            DurableFiles.write(target, exchange(path, Map.of("Authorization", token.header()), null));
+            DurableFiles.write(target,
+                exchange(path, Map.of("Authorization", token.header(), "Accept", PortableJar.BUNDLE_TYPE), null));
         }
         catch (final IOException ex)
         {

@@ -10,6 +10,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.version.PagePart;
 import io.muster.node.version.PageTransfer;
 import io.muster.node.version.VersionFile;
+import io.muster.node.version.VersionTransfer;
 import io.muster.operations.cluster.world.AuditedChanges;
 import io.muster.operations.cluster.world.Requester;
 import io.muster.operations.cluster.world.ShardAddition;
@@ -36,6 +37,8 @@ import io.muster.operations.progress.WaitNotice;
 import io.muster.operations.release.VersionShapes;
 import io.muster.operations.report.ClusterReport;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -205,6 +208,13 @@ public final class DirectCluster implements Cluster
     public void download(final VersionFile file, final Path target)
     {
         cluster.versions().fetch(file, target);
+    }
+
+    /** Writes a bundle together with its large page, as {@link PortableJar#write} does. */
+    public void writeWithPage(final Path bundle, final OutputStream out) throws IOException
+    {
+        final VersionTransfer masters = cluster.versions();
+        PortableJar.write(bundle, (content) -> (entry) -> masters.copy(content, entry), out);
     }
 
     /**

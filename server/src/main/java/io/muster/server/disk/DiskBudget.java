@@ -9,6 +9,7 @@ import io.muster.node.version.VersionFile;
 import io.muster.replay.backup.StoreFiles;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,6 +55,7 @@ public final class DiskBudget implements AutoCloseable
     private final Consumer<String> log;
     private final Path stateFile;
     private final ScheduledExecutorService thread = DaemonThreads.scheduled("disk");
+    private final UploadBudget uploads = new UploadBudget();
     /** The history of each volume, and the text of the alert about backups, as in the file. */
     private final Map<String, String> state = new TreeMap<>();
     private final Map<String, Growth> growths = new HashMap<>();
@@ -272,6 +274,19 @@ public final class DiskBudget implements AutoCloseable
         return budget.has(settings.data) && used + neededBytes > settings.bytesMax ?
             ErrorCode.BACKUP_SPACE_SHORT.code() + " the backup needs " + sizeText(neededBytes) + ", and " +
             sizeText(used) + " of server.diskMax = " + sizeText(settings.bytesMax) + " are used" : null;
+    }
+
+    /** Makes room for the files of a deployment, and returns the bytes that they may take. */
+    public long makeRoomForUpload(final long neededBytes)
+    {
+        try
+        {
+            return uploads.makeRoom(new VolumeBudget(settings.data, settings, backups, volumes, log), neededBytes);
+        }
+        catch (final UncheckedIOException reportedByTheNextCheck)
+        {
+            return Long.MAX_VALUE;
+        }
     }
 
     private void dropOlder(final VolumeBudget budget, final long neededBytes)

@@ -105,6 +105,13 @@ final class VolumeBudget
         return FileSizes.of(settings.captures.stream().filter(this::has).toList());
     }
 
+    /** Returns the space of the captures that can give way while the nodes run. */
+    long closedCaptureBytes()
+    {
+        return FileSizes.of(settings.captures.stream().filter(this::has)
+            .flatMap((capture) -> ClosedCaptures.in(capture, true).stream()).toList());
+    }
+
     /**
      * Deletes the oldest captures of all nodes, until there is some room.
      *

@@ -11,6 +11,7 @@ import io.muster.node.version.PageIndex;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
 import io.muster.operations.cluster.Bundle;
+import io.muster.operations.cluster.PortableJar;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -125,6 +126,16 @@ public final class BundleWriter implements AutoCloseable
         }
         files.forEach((path, file) ->
             entries.put(Bundle.PAGE + path, new Entry(file.toFile().length(), (out) -> copy(file, out))));
+    }
+
+    /** Separates the page of a {@link PortableJar} from its bundle, or else drops the index. */
+    void keepPage(final BooleanSupplier allowsOutside)
+    {
+        final List<String> files = entries.keySet().stream().filter(PortableJar::isOfPage).toList();
+        if (entries.containsKey(PageIndex.ENTRY) && !files.isEmpty())
+        {
+            (allowsOutside.getAsBoolean() ? files : List.of(PageIndex.ENTRY)).forEach(entries::remove);
+        }
     }
 
     private static void copy(final Path file, final OutputStream out) throws IOException

@@ -4,6 +4,7 @@ import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.operations.cluster.Bundle;
+import io.muster.operations.cluster.PortableJar;
 
 import java.io.File;
 import java.io.IOException;
@@ -128,6 +129,12 @@ public final class Project
         return Optional.ofNullable(hasPage ? root.resolve(PAGE) : null);
     }
 
+    /** Returns the directory or the downloaded jar that has the files of a large page. */
+    public Optional<Path> pageFiles()
+    {
+        return page().or(() -> builtJars.stream().filter(PortableJar::is).findFirst());
+    }
+
     /** Returns the value of {@code match.queueDir}, or empty for the queues of the samples. */
     public Optional<String> queues()
     {
@@ -205,6 +212,7 @@ public final class Project
                     writer.addPage(files, allowsPageOutside,
                         new PageHashes(hasSources() || bundle.startsWith(work) ? work.resolve("hashes.txt") : null));
                 }
+                writer.keepPage(allowsPageOutside);
                 return writer.write(bundle);
             }
         }

@@ -67,6 +67,34 @@ class DiskBudgetTest
     }
 
     @Test
+    void shouldDropOnlyCapturesForAnUploadAndOnlyIfItThenFits() throws Exception
+    {
+        addBackups(2);
+        final List<Path> captures = List.of(capture("game-1", 1), capture("game-1", 2), capture("game-1", 3),
+            capture("game-1", 4), capture("game-1", 5), capture("game-1", 6));
+        final DiskBudget budget = open();
+
+        assertTrue(budget.makeRoomForUpload(400 * MIB) < 400 * MIB);
+        assertEquals(captures, captures.stream().filter(Files::exists).toList());
+
+        assertTrue(budget.makeRoomForUpload(200 * MIB) >= 200 * MIB);
+        assertEquals(captures.subList(3, 6), captures.stream().filter(Files::exists).toList());
+        assertEquals(List.of(1, 2), backupDays());
+    }
+
+    @Test
+    void shouldKeepAnUploadWithinTheLimitButAllowASmallOne() throws Exception
+    {
+        given.put("server.diskMax", "100m");
+        final DiskBudget budget = open();
+        assertTrue(budget.makeRoomForUpload(60 * MIB) >= 60 * MIB);
+
+        file(data.resolve("master-0/versions/page/film"), 110);
+
+        assertEquals(8 * MIB, budget.makeRoomForUpload(60 * MIB));
+    }
+
+    @Test
     void shouldDropAsFewBackupsAsNeededAndAlertUntilThereIsRoomAgain() throws Exception
     {
         addBackups(3);

@@ -2,6 +2,8 @@ package io.muster.server.release;
 
 import io.muster.game.runner.Editions;
 import io.muster.master.version.VersionFolder;
+import io.muster.master.version.VersionRoom;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.MasterMembers.Member;
@@ -10,13 +12,17 @@ import io.muster.node.settings.StatusSettings;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.Counters;
 import io.muster.node.status.StatusPage;
+import io.muster.node.version.PageContent;
 import io.muster.node.version.PageIndex;
 import io.muster.node.version.PagePart;
 import io.muster.node.version.PageTransfer;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.VersionTransfer;
 import io.muster.node.version.ZipFiles;
+import io.muster.operations.cluster.PageUpload;
+import io.muster.operations.cluster.PortableJar;
 import io.muster.operations.cluster.VersionParts;
+import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.PortBlock;
 import io.muster.operations.progress.ProgressLine;
 import io.muster.server.project.Project;
@@ -27,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
 import java.io.Writer;
@@ -52,6 +59,7 @@ class PageUploadTest
     private Path page;
     private Project project;
     private StatusPage status;
+    private VersionTransfer transfer;
     private PageTransfer master;
 
     @BeforeEach
@@ -66,10 +74,11 @@ class PageUploadTest
         final String token =
             Files.writeString(Files.createTempFile(folder, "token", ""), AccessToken.random().value()).toString();
         final Member member = new Member(0, "127.0.0.1", ports.port(0));
-        status = new VersionFolder(folder, 0).addTo(new StatusPage(
+        status = new VersionFolder(folder, new VersionRoom(folder, 0, 0, 0)).addTo(new StatusPage(
             new StatusSettings(member.host(), member.port(ReplicaPort.STATUS), token), new Counters(), () -> true));
         status.start();
-        master = new PageTransfer(new VersionTransfer(List.of(member), token));
+        transfer = new VersionTransfer(List.of(member), token);
+        master = new PageTransfer(transfer);
     }
 
     @AfterEach
@@ -91,6 +100,36 @@ class PageUploadTest
         assertNotEquals(first, VersionFile.versionOf(build()));
         assertEquals("Sent 1 of the 3 files of the page, 1 KiB.", upload(master::store));
         PageIndex.of(project.bundle()).files().forEach((path, it) -> assertTrue(it.isIn(it.in(folder)), path));
+    }
+
+    @Test
+    void shouldDeployADownloadedJarAsTheSameVersion() throws IOException
+    {
+        final long version = VersionFile.versionOf(build());
+        final PageIndex index = PageIndex.of(project.bundle());
+        upload(master::store);
+        final Path download = folder.resolve("download.jar");
+        DurableFiles.write(download, (out) ->
+            PortableJar.write(project.bundle(), (content) -> (entry) -> transfer.copy(content, entry), out));
+        FileTrees.delete(folder.resolve(VersionFile.FOLDER));
+        project = Project.of(download, folder.resolve("elsewhere"), true);
+
+        assertEquals(version, VersionFile.versionOf(build()));
+        assertEquals("Sent 2 of the 2 files of the page, 3073 KiB.", upload(master::store));
+        index.files().forEach((path, it) -> assertTrue(it.isIn(it.in(folder)), path));
+
+        project = project.withPageOutside(() -> false);
+        assertEquals(VersionParts.filesOf(download).keySet(), ZipFiles.checksums(build()).keySet());
+    }
+
+    @Test
+    void shouldFailTheDownloadOfADamagedContent() throws IOException
+    {
+        final PageContent content = PageIndex.of(build()).files().get("index.html");
+        upload(master::store);
+        Files.writeString(content.in(folder), "fir5t");
+
+        assertThrows(CodedException.class, () -> transfer.copy(content, OutputStream.nullOutputStream()));
     }
 
     @Test
@@ -158,7 +197,7 @@ class PageUploadTest
     private String upload(final Function<List<PagePart>, int[]> masters)
     {
         final ProgressLine silent = new ProgressLine(new PrintWriter(Writer.nullWriter()));
-        return new PageUpload(PageIndex.of(project.bundle()), page, masters, silent).run().orElse("");
+        return PageUpload.send(masters, project.bundle(), project.pageFiles().orElseThrow(), silent).orElse("");
     }
 
     private void resize(final String name, final long length) throws IOException

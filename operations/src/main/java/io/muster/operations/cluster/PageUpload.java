@@ -1,4 +1,4 @@
-package io.muster.server.release;
+package io.muster.operations.cluster;
 
 import io.muster.codecs.Capability;
 import io.muster.node.error.CodedException;
@@ -6,13 +6,8 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.version.PageContent;
 import io.muster.node.version.PageIndex;
 import io.muster.node.version.PagePart;
-import io.muster.operations.cluster.Cluster;
-import io.muster.operations.cluster.ClusterCall;
 import io.muster.operations.progress.ProgressLine;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,25 +33,24 @@ public final class PageUpload
     /** A part is not taken if a master has returned meanwhile, or if the beginning of its file was damaged. */
     private static final int REFUSALS_MAX = 3;
 
-    private final Map<PageContent, Path> sources = new HashMap<>();
     private final Map<PageContent, Integer> refusals = new HashMap<>();
     private final Set<PageContent> sent = new HashSet<>();
     private final List<PageContent> contents;
+    private final PageSource source;
     private final Function<List<PagePart>, int[]> masters;
     private final ProgressLine progress;
     /** The next offset of each content, or {@link PagePart#WHOLE}. */
     private int[] offsets;
     private long sentBytes;
 
-    /** @param masters as {@link Cluster#store}. */
-    PageUpload(
-        final PageIndex index,
-        final Path folder,
+    private PageUpload(
+        final List<PageContent> contents,
+        final PageSource source,
         final Function<List<PagePart>, int[]> masters,
         final ProgressLine progress)
     {
-        index.files().forEach((path, content) -> sources.putIfAbsent(content, folder.resolve(path)));
-        contents = index.contents();
+        this.contents = contents;
+        this.source = source;
         this.masters = masters;
         this.progress = progress;
     }
@@ -71,17 +65,22 @@ public final class PageUpload
     /**
      * Sends the page of a bundle, if that page is outside the bundle. No version changes by this.
      *
-     * @param folder from which the bundle was built.
+     * @param masters as {@link Cluster#store}.
+     * @param files   the folder or the {@link PortableJar} from which the bundle was built.
      * @return a sentence, if anything was sent.
      * @throws CodedException VERSION_NOT_STORED, or VERSION_INCOMPLETE if a file has changed since the build.
      */
     public static Optional<String> send(
-        final Cluster cluster, final Path bundle, final Path folder, final ProgressLine progress)
+        final Function<List<PagePart>, int[]> masters, final Path bundle, final Path files, final ProgressLine progress)
     {
-        return new PageUpload(PageIndex.of(bundle), folder, cluster::store, progress).run();
+        final PageIndex index = PageIndex.of(bundle);
+        try (PageSource source = new PageSource(index, files))
+        {
+            return new PageUpload(index.contents(), source, masters, progress).run();
+        }
     }
 
-    Optional<String> run()
+    private Optional<String> run()
     {
         final List<PagePart> query = PagePart.queriesOf(contents);
         offsets = contents.isEmpty() ? new int[0] : masters.apply(query);
@@ -123,7 +122,7 @@ public final class PageUpload
         for (int room = REQUEST_BYTES; room > 0 && parts.size() < indexes.length;)
         {
             final int index = indexes[parts.size()];
-            final PagePart part = read(contents.get(index), offsets[index], room);
+            final PagePart part = source.read(contents.get(index), offsets[index], room);
             parts.add(part);
             room -= part.bytes().length;
         }
@@ -141,38 +140,12 @@ public final class PageUpload
         }
     }
 
-    private PagePart read(final PageContent content, final int offset, final int bytesMax)
-    {
-        try (InputStream in = Files.newInputStream(sources.get(content)))
-        {
-            final byte[] bytes = new byte[Math.min(bytesMax, content.length() - offset)];
-            in.skipNBytes(offset);
-            if (in.readNBytes(bytes, 0, bytes.length) < bytes.length)
-            {
-                throw changed(content);
-            }
-            return new PagePart(content, offset, bytes);
-        }
-        catch (final IOException ex)
-        {
-            throw ErrorCode.VERSION_INCOMPLETE.exception("cannot read " + sources.get(content) + ": " + ex, ex);
-        }
-    }
-
     private void onRefused(final PageContent content)
     {
-        if (!content.isIn(sources.get(content)))
-        {
-            throw changed(content);
-        }
+        source.requireUnchanged(content);
         if (refusals.merge(content, 1, Integer::sum) > REFUSALS_MAX)
         {
-            throw ErrorCode.VERSION_NOT_STORED.exception(sources.get(content) + " arrives damaged in each attempt");
+            throw ErrorCode.VERSION_NOT_STORED.exception(source.nameOf(content) + " arrives damaged in each attempt");
         }
-    }
-
-    private CodedException changed(final PageContent content)
-    {
-        return ErrorCode.VERSION_INCOMPLETE.exception(sources.get(content) + " has changed during the deployment");
     }
 }
