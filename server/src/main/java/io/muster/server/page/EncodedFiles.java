@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
  * <p>
  * Unity's loader expects that for the files of its build. Other pages, such as those of Godot and Blazor, fetch
  * {@code game.wasm.gz} and decompress the bytes themselves, so the name alone does not decide. An element that loads a
- * script or a style cannot decompress anything.
+ * script, a style or a picture cannot decompress anything.
  */
 final class EncodedFiles
 {
     private static final Pattern NAME =
-        Pattern.compile("(?si)(.*\\.(?:(m?js|css)|wasm|data|mem|symbols\\.json))\\.(br|gz)");
+        Pattern.compile("(?si)(.*\\.(?:(m?js|css|svg)|wasm|data|mem|symbols\\.json))\\.(br|gz)");
     private static final Pattern OF_UNITY = Pattern.compile("(?si).*\\.(loader|framework)\\.js(\\.br|\\.gz)?");
 
     /** The values of {@code Content-Type} and {@code Content-Encoding}. */
@@ -29,7 +29,7 @@ final class EncodedFiles
     /** Returns empty for a file that is sent as it is. @param path of an existing file of the page. */
     static Optional<ContentForm> formOf(final PageRequest request, final Page page, final String path)
     {
-        final Matcher name = NAME.matcher(path);
+        final Matcher name = NAME.matcher(path.replaceFirst("(?i)\\.svgz$", ".svg.gz"));
         if (!name.matches())
         {
             return Optional.empty();

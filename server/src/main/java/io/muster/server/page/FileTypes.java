@@ -33,8 +33,13 @@ final class FileTypes
         Map.entry("webmanifest", "application/manifest+json"));
 
     private static final Pattern COMPRESSIBLE_TYPE = Pattern.compile("text/.*|.*[/+](json|xml|wasm)");
-    private static final Pattern COMPRESSIBLE_NAME =
-        Pattern.compile("(?s).*\\.(data|pck|mem|bin|glb|obj|ttf|otf|wav|ico|bmp|dll|dat|atlas|fnt|tmx|glsl|wgsl)");
+    private static final Pattern COMPRESSIBLE_NAME = Pattern.compile(
+        "(?s).*\\.(data|pck|mem|bin|glb|obj|ttf|otf|wav|ico|bmp|dll|dat|atlas|fnt|tmx|glsl|wgsl|" +
+        "arcd\\d*|bundle|unity3d|skel|tmj|tsj|ldtk|fbx|babylon|hdr|dds|stl|ply|vox)");
+    /** Most other types have extensions that also end names and addresses, such as {@code .org} and {@code .com}. */
+    private static final Pattern ASSET_TYPE = Pattern.compile("(image|audio|video|font|model)/.*|.*font.*|" +
+        ".*[/+](html|css|javascript|plain|json|xml|wasm|zip|pdf|octet-stream)");
+    private static final Pattern DOWNLOAD_NAME = Pattern.compile("(?s).*\\.(apk|dmg|exe|jar|msi|7z|tar)");
 
     private FileTypes()
     {
@@ -54,10 +59,11 @@ final class FileTypes
             lookUp(nameOf(path)).filter(COMPRESSIBLE_TYPE.asMatchPredicate()).isPresent();
     }
 
-    /** True if a path ends with the extension of a known type. */
+    /** True if a path ends with the extension of a type that pages have. */
     static boolean hasKnownExtension(final String path)
     {
-        return lookUp(nameOf(path)).isPresent();
+        return DOWNLOAD_NAME.matcher(nameOf(path)).matches() ||
+            lookUp(nameOf(path)).filter(ASSET_TYPE.asMatchPredicate()).isPresent();
     }
 
     private static Optional<String> lookUp(final String name)

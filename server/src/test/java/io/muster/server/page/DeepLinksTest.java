@@ -38,7 +38,8 @@ class DeepLinksTest
     @CsvSource({ "/room/k7xq2m,text/html,game", "/room/k7xq2m/?a=b.js,text/html,game", "/room/k7xq2m,*/*,game",
         "/player/ada.lovelace,text/html,game", "/editor/map/1,text/html,editor", "/js/gone.js,text/html,",
         "/Build/a.data.br,text/html,", "/levels/a.level,*/*,", "/avatars/7,image/*,", "/.git/HEAD,text/html,",
-        "/.well-known/acme-challenge/gone,text/html,", "/versions/0123456789ab/,text/html," })
+        "/.well-known/acme-challenge/gone,text/html,", "/versions/0123456789ab/,text/html,",
+        "/invite/ada@example.org,text/html,game", "/from/example.com,text/html,game", "/game.apk,text/html," })
     void shouldReplyWithAnIndexOnlyToARequestForADocument(final String target, final String accept, final String index)
     {
         assertEquals(index == null ? MISSING : "200 " + index, visitor.get(target, "Accept", accept));

@@ -59,7 +59,8 @@ class FileRepliesTest
     @CsvSource({ "a.framework.js.br,text/javascript; charset=utf-8,br", "a.wasm.gz,application/wasm,gzip",
         "a.data.br,application/octet-stream,br", "a.symbols.json.gz,application/json,gzip",
         "level.json.gz,application/octet-stream,", "a.tar.gz,application/octet-stream,", "a.AVIF,image/avif,",
-        "app.webmanifest,application/manifest+json,", ".well-known/apple-app-site-association,application/json," })
+        "app.webmanifest,application/manifest+json,", ".well-known/apple-app-site-association,application/json,",
+        "a.svgz,image/svg+xml,gzip" })
     void shouldNameTheTypeAndTheEncodingOfAFile(final String name, final String type, final String encoding)
         throws IOException
     {
@@ -95,6 +96,17 @@ class FileRepliesTest
 
         assertEquals(List.of("a.js", "b.js"), page.namesIn("").toList());
         assertEquals(List.of("c.js", "f.js"), page.namesIn("b/").toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "game.arcd0,gzip", "level.bundle,gzip", "map.tmj,gzip", "film.mp4," })
+    void shouldCompressTheDataOfEngines(final String name, final String encoding) throws IOException
+    {
+        visitor.write(name, "0123456789".repeat(100));
+
+        visitor.get("/" + name, ACCEPT, "gzip");
+
+        assertEquals(encoding, visitor.header(ENCODING));
     }
 
     @ParameterizedTest
