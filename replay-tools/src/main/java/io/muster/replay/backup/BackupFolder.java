@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class BackupFolder
 {
     private static final String PARTIAL = ".partial";
-    private static final DateTimeFormatter NAME =
+    static final DateTimeFormatter NAME =
         DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final Path dir;

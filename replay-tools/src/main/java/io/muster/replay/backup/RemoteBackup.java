@@ -3,6 +3,9 @@ package io.muster.replay.backup;
 import io.muster.node.disk.BlockGzip;
 import io.muster.replay.backup.ObjectStore.StoredObject;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +23,21 @@ record RemoteBackup(String name, BackupManifest manifest, Map<String, StoredObje
 
     /** The folder of the files that backups share. Each is named by its SHA-256. */
     static final String SHARED = "shared/";
+
+    /** Oldest first. Both backups must have their description in the bucket. */
+    static final Comparator<RemoteBackup> BY_AGE =
+        Comparator.comparing(RemoteBackup::plausibleName).thenComparing(RemoteBackup::name);
+
+    /**
+     * Returns the name, or the time of the upload if the name is more than a day later. A clock that was far ahead has
+     * left such names, and they must not count as newer than the backups of a later machine or directory.
+     */
+    private String plausibleName()
+    {
+        final Instant uploaded = objects.get(manifestKey()).time();
+        final boolean isAhead = name.compareTo(BackupFolder.NAME.format(uploaded.plus(Duration.ofDays(1)))) > 0;
+        return isAhead ? BackupFolder.NAME.format(uploaded) : name;
+    }
 
     String manifestKey()
     {

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -152,7 +151,7 @@ public final class RemoteBackups implements AutoCloseable
     {
         final List<RemoteBackup> whole = all.stream().filter((it) -> it.hasHistory(historyId) && it.isWhole()).toList();
         return (it) -> whole.size() >= keep && it.hasHistory(historyId) && it.isFinished() &&
-            it.name().compareTo(whole.get(whole.size() - keep).name()) < 0;
+            RemoteBackup.BY_AGE.compare(it, whole.get(whole.size() - keep)) < 0;
     }
 
     /**
@@ -298,7 +297,7 @@ public final class RemoteBackups implements AutoCloseable
     private RemoteBackup newestWithNotes(final List<RemoteBackup> all)
     {
         final RemoteBackup newest = newest(all, (any) -> true);
-        all.stream().filter((it) -> it.isFinished() && it.name().compareTo(newest.name()) > 0)
+        all.stream().filter((it) -> it.isFinished() && RemoteBackup.BY_AGE.compare(it, newest) > 0)
             .forEach((it) -> out.accept("Skips     " + url + it.name() + ": " + problemOf(it)));
         historiesOf(all).stream().filter((id) -> !newest.hasHistory(id)).forEach((id) -> out.accept("Skips     " +
             url + newest(all, (it) -> it.hasHistory(id)).name() + ", the last of another server or before a restore"));
@@ -307,7 +306,7 @@ public final class RemoteBackups implements AutoCloseable
 
     private RemoteBackup newest(final List<RemoteBackup> all, final Predicate<RemoteBackup> isWanted)
     {
-        return all.stream().filter(isWanted.and(RemoteBackup::isWhole)).max(Comparator.comparing(RemoteBackup::name))
+        return all.stream().filter(isWanted.and(RemoteBackup::isWhole)).max(RemoteBackup.BY_AGE)
             .orElseThrow(() -> ErrorCode.NO_BACKUP.exception("there is no complete backup in " + url));
     }
 
@@ -329,12 +328,13 @@ public final class RemoteBackups implements AutoCloseable
         final Map<BackupFile, BackupFile> known = new HashMap<>();
         final List<RemoteBackup> all = new ArrayList<>();
         for (final String name : objects.keySet().stream().map((key) -> key.substring(0, key.indexOf('/'))).distinct()
-            .filter((folder) -> objects.containsKey(folder + "/" + BackupManifest.NAME)).sorted().toList())
+            .filter((folder) -> objects.containsKey(folder + "/" + BackupManifest.NAME)).toList())
         {
             final RemoteBackup unread = new RemoteBackup(name, null, objects);
             all.add(new RemoteBackup(name, BackupManifest.outlineOf(bytesOf(unread.manifestKey(), objects),
                 unread.isFinished() ? bytesOf(unread.hashKey(), objects) : null, known), objects));
         }
+        all.sort(RemoteBackup.BY_AGE);
         return all;
     }
 

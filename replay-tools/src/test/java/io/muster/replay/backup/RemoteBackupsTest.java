@@ -132,6 +132,19 @@ class RemoteBackupsTest
     }
 
     @Test
+    void shouldNotTakeABackupOfAClockThatWasAheadForTheNewest() throws IOException
+    {
+        bucket.now = Instant.parse("2026-12-01T12:01:00Z");
+        remote.upload(make(8, "a", "v"), 2);
+        remote.upload(make(9, "a", "v"), 2);
+        bucket.now = Instant.parse("2026-12-02T12:01:00Z");
+        remote.upload(make(2, "a", "v"), 2);
+
+        assertEquals(List.of(name(9), name(2)), names());
+        assertEquals(name(2), remote.download("", dir.resolve("copy")).getFileName().toString());
+    }
+
+    @Test
     void shouldNotReplaceAnotherBackupOfTheSameName() throws IOException
     {
         remote.upload(make(1, "a", "v"), 1);
