@@ -49,6 +49,7 @@ final class BackupSchedule implements AutoCloseable
     private final long intervalMs;
     private final int keep;
     private final ServerPlan plan;
+    private final BudgetSettings limits;
     private final KeptBackups kept;
     private final BackupForm form;
     private final NodeAlerts alerts;
@@ -71,6 +72,7 @@ final class BackupSchedule implements AutoCloseable
             "server.backupInterval", "6h", "0s", "720h", "time between two backups into admin.backupDir; 0s: none"));
         keep = settings.count("server.backupsKept", 8, 1, 100_000, "backups to retain; older ones are deleted");
         this.plan = plan;
+        this.limits = limits;
         this.alerts = alerts;
         this.launcher = launcher;
         form = new BackupForm(settings, alerts);
@@ -154,7 +156,7 @@ final class BackupSchedule implements AutoCloseable
                 return null;
             }
             // A lower server.backupsKept must also free a full disk.
-            kept.prune(keep);
+            kept.prune(keep, limits);
             String problem = budget.makeRoomForBackup();
             if (problem == null)
             {
@@ -163,7 +165,7 @@ final class BackupSchedule implements AutoCloseable
             if (problem == null)
             {
                 kept.lastGood();
-                kept.prune(keep);
+                kept.prune(keep, limits);
                 budget.onBackup();
             }
             return problem;

@@ -11,8 +11,11 @@ import io.muster.replay.backup.StoreFiles;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -117,11 +120,35 @@ public final class KeptBackups
     /** Deletes the oldest backups beyond a number, unless the newest backup is damaged. */
     public void prune(final int keep)
     {
+        prune(keep, false);
+    }
+
+    /** Does the same, but the last backups of other histories stay if the budget may delete them for their space. */
+    public void prune(final int keep, final BudgetSettings budget)
+    {
+        prune(keep, budget.dropsBackups);
+    }
+
+    private void prune(final int keep, final boolean sparesHistories)
+    {
         final List<Path> all = folder.backups();
-        if (all.size() > keep && verify().equals(Optional.of(all.get(all.size() - 1))))
+        final List<Path> surplus = new ArrayList<>(all.subList(0, Math.max(0, all.size() - keep)));
+        if (sparesHistories && !surplus.isEmpty())
         {
-            delete(all.subList(0, all.size() - keep));
+            surplus.removeAll(lastOfEachHistory(all));
         }
+        if (!surplus.isEmpty() && verify().equals(Optional.of(all.get(all.size() - 1))))
+        {
+            delete(surplus);
+        }
+    }
+
+    /** A server that has lost its data, or starts before their disk is mounted, must not push out all their backups. */
+    private static Collection<Path> lastOfEachHistory(final List<Path> oldestFirst)
+    {
+        final Map<String, Path> last = new HashMap<>();
+        oldestFirst.forEach((backup) -> holds(() -> last.put(BackupManifest.read(backup).historyId(), backup)));
+        return last.values();
     }
 
     /** Returns false, and deletes nothing, while a backup is running. */
