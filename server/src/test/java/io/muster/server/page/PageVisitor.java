@@ -1,6 +1,7 @@
 package io.muster.server.page;
 
 import io.muster.node.settings.Settings;
+import io.muster.session.version.PublicFiles;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultHttpRequest;
@@ -33,9 +34,16 @@ final class PageVisitor implements AutoCloseable
 
     PageVisitor(final Path folder) throws IOException
     {
+        this(folder, null);
+    }
+
+    /** @param versionsOrNull have their bundles in the folder, as in that of a master. */
+    PageVisitor(final Path folder, final PublicFiles versionsOrNull) throws IOException
+    {
         page = Files.createDirectories(folder.resolve("page"));
         site = new PublicSite(Settings.of(null, Map.of()), Optional.of(page),
-            new VersionPages(page, page, () -> null, () -> 0), folder.resolve("copies"), () -> null, 0);
+            new VersionPages(folder, folder.resolve("unpacked"), () -> versionsOrNull, () -> 0),
+            folder.resolve("copies"), () -> null, 0);
     }
 
     Path write(final String path, final String text) throws IOException
