@@ -32,7 +32,7 @@ final class SmtpClient implements AutoCloseable
     private static final long PAUSE_NS_MAX = TimeUnit.MINUTES.toNanos(2);
     private static final Pattern ADDRESS = Pattern.compile("[^\\s<>]+@[\\w-]+(\\.[\\w-]+)*");
     private static final Pattern NOT_ABOUT_RECIPIENT =
-        Pattern.compile("(?i): 530|relay(ing)?\\b[^.]|authentication (is )?required|sender address");
+        Pattern.compile("(?i): 530|relay(ing)?\\b(?![.-]\\w)|authentication (is )?required|sender address|client host");
     private static final String TLS_HINT =
         "; mail.trustFile names a private authority, and must be empty for a relay without TLS";
 

@@ -80,8 +80,15 @@ class SmtpClientTest
         final String reason = send().orElseThrow();
         assertTrue(reason.contains("550 5.7.1 <RECIPIENT>"), reason);
 
-        server.replies.put("RCPT", "554 5.7.1 <ada@example.org>: Relay access denied");
-        assertFalse(assertThrows(IOException.class, this::send).getMessage().contains(ADA));
+        server.replies.put("RCPT", "550 5.1.1 unknown user, says relay.example.org");
+        assertTrue(send().isPresent());
+
+        for (final String reply : List.of("554 5.7.1 <ada@example.org>: Relay access denied",
+            "550 5.7.1 Unable to relay", "550 We do not relay.", "554 5.7.1 Client host rejected: Access denied"))
+        {
+            server.replies.put("RCPT", reply);
+            assertFalse(assertThrows(IOException.class, this::send).getMessage().contains(ADA));
+        }
         server.replies.put("RCPT", "450 4.2.0 greylisted");
         assertThrows(SmtpClient.RecipientBusy.class, this::send);
 
