@@ -1,13 +1,10 @@
 package io.muster.node.capture;
 
-import io.muster.node.version.VersionFile;
-
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.stream.Stream;
 
 /**
  * Deletes the oldest files of a capture, so that all files fit into {@code capture.max}.
@@ -62,29 +59,12 @@ final class CaptureRetention
         for (int i = 0; i < files.size() && freedBytes < excessBytes; i++)
         {
             final long bytes = files.get(i).length();
-            final long writtenMs = files.get(i).lastModified();
-            if (delete(files.get(i)))
+            if (ClosedCaptures.delete(files.get(i).toPath()))
             {
-                deleteVersionsUnusedSince(writtenMs - 2 * CaptureSettings.VERSION_MARK_MS);
                 freedBytes += bytes;
                 counters.filesDropped.increment();
             }
         }
-    }
-
-    /** Deletes a file in both forms, since it may have been compressed after it was listed. */
-    static boolean delete(final File file)
-    {
-        CompressedFile.partialOf(file.toPath()).toFile().delete();
-        final boolean wasPlain = CompressedFile.plainOf(file.toPath()).toFile().delete();
-        return CompressedFile.of(file.toPath()).toFile().delete() || wasPlain;
-    }
-
-    private void deleteVersionsUnusedSince(final long epochMs)
-    {
-        final File[] versions = settings.dir.resolve(VersionFile.FOLDER).toFile().listFiles();
-        Stream.of(versions == null ? new File[0] : versions)
-            .filter((file) -> file.lastModified() < epochMs).forEach(File::delete);
     }
 
     private static void startThread(final Runnable task)

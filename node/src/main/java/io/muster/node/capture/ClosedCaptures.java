@@ -23,15 +23,20 @@ public final class ClosedCaptures
         return isCapturing && !all.isEmpty() ? all.subList(0, all.size() - 1) : all;
     }
 
-    /** Deletes the oldest file of a capture, and the versions that no later file needs. */
-    public static void delete(final Path file)
+    /** Deletes the oldest file of a capture, and the versions that no later file needs. False if it was gone. */
+    public static boolean delete(final Path file)
     {
         final long unusedMs = file.toFile().lastModified() - 2 * CaptureSettings.VERSION_MARK_MS;
-        if (CaptureRetention.delete(file.toFile()))
+        // The file may have been compressed after it was listed.
+        CompressedFile.partialOf(file).toFile().delete();
+        final boolean wasPlain = CompressedFile.plainOf(file).toFile().delete();
+        final boolean isDeleted = CompressedFile.of(file).toFile().delete() || wasPlain;
+        if (isDeleted)
         {
             final File[] versions = file.resolveSibling(VersionFile.FOLDER).toFile().listFiles();
             Stream.of(Objects.requireNonNullElse(versions, new File[0]))
                 .filter((version) -> version.lastModified() < unusedMs).forEach(File::delete);
         }
+        return isDeleted;
     }
 }
