@@ -187,6 +187,19 @@ tests:
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
   - interval: 1m
     input_series:
+      - {series: 'muster_session_connections{cluster="good"}', values: 80x60}
+      - {series: 'muster_session_connections{cluster="bad"}', values: 90x60}
+      - {series: 'muster_session_connections_limit{cluster="good"}', values: 100x60}
+      - {series: 'muster_session_connections_limit{cluster="bad"}', values: 100x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterFull",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  # A server whose other connections are those of its page.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_master_is_leader{cluster="good"}', values: 1x60}
+      - {series: 'muster_session_connections{cluster="good"}', values: 100x60}
       - {series: 'muster_session_users{cluster="good"}', values: 80x60}
       - {series: 'muster_session_users{cluster="bad"}', values: 90x60}
       - {series: 'muster_session_connections_limit{cluster="good"}', values: 100x60}

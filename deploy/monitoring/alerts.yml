@@ -205,8 +205,11 @@ groups:
           summary: A match node has missed results, so its ratings differ from those of the others
           runbook: docs/operating/monitoring.md#musterresultsmissed
       - alert: MusterFull
-        # Idle connections of the page give way to players, so only users count.
-        expr: muster_session_users / muster_session_connections_limit > 0.85
+        # A server has its master on the same page. Its idle connections of the page give way, so only its users count.
+        expr: >-
+          muster_session_users / muster_session_connections_limit > 0.85
+          or muster_session_connections / muster_session_connections_limit > 0.85
+          unless on (cluster, instance) muster_master_is_leader
         for: 5m
         labels: {severity: ticket, limit: connections}
         annotations:
