@@ -133,7 +133,8 @@ public final class Server implements Node
         return new BudgetSettings(settings.ofServer(), plan.data(),
             Stream.of(ProcessKind.SESSION, ProcessKind.GAME, ProcessKind.MATCH)
                 .map((kind) -> plan.data().resolve(plan.node(kind).name())).toList(),
-            master.diskBytesMin(), new CaptureSettings(settings.of(ProcessKind.SESSION)).diskBytesMin);
+            world::databaseFiles, master.diskBytesMin(),
+            new CaptureSettings(settings.of(ProcessKind.SESSION)).diskBytesMin);
     }
 
     private void rejectSharedPorts(final Settings given)

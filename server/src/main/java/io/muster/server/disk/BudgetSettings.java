@@ -4,6 +4,7 @@ import io.muster.node.settings.Settings;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The limits of a server's budget, and the places of its files. */
 public final class BudgetSettings
@@ -16,6 +17,7 @@ public final class BudgetSettings
     final Path data;
     final Path events;
     final List<Path> captures;
+    final Supplier<List<Path>> databases;
     /** The limit of the files on the volume of the data. */
     final long bytesMax;
     /** The space that stays free on each volume. */
@@ -29,6 +31,7 @@ public final class BudgetSettings
      *
      * @param settings        of the server, after its nodes have read theirs.
      * @param captures        the directories of the nodes' captures.
+     * @param databases       returns the files of SQLite, which may be anywhere.
      * @param masterBytesMin  the free space that the master needs.
      * @param captureBytesMin the free space below which captures are suspended.
      */
@@ -36,11 +39,13 @@ public final class BudgetSettings
         final Settings settings,
         final Path data,
         final List<Path> captures,
+        final Supplier<List<Path>> databases,
         final long masterBytesMin,
         final long captureBytesMin)
     {
         this.data = data;
         this.captures = captures;
+        this.databases = databases;
         final long given = settings.bytes("server.diskMax", "0", "0", "1048576g",
             "space of all files of the server on the volume of its data; 0: as much as the volume has");
         settings.require(given == 0 || given >= MARGIN_BYTES, "server.diskMax must be 0, or at least 32m");

@@ -160,6 +160,7 @@ public final class DiskBudget implements AutoCloseable
         final List<Path> dirs =
             new ArrayList<>(List.of(data, backups.dir(), StoreFiles.in(data).dir(), settings.events));
         dirs.addAll(settings.captures);
+        dirs.addAll(settings.databases.get());
         for (final Path dir : dirs)
         {
             if (budgets.values().stream().noneMatch((known) -> known.has(dir)))

@@ -58,8 +58,8 @@ final class VolumeBudget
 
     long usedBytes()
     {
-        return FileSizes.of(Stream.concat(Stream.of(settings.data, settings.events, backups.dir()),
-            settings.captures.stream()).filter(this::has).toList());
+        return FileSizes.of(Stream.of(List.of(settings.data, settings.events, backups.dir()), settings.captures,
+            settings.databases.get()).flatMap(List::stream).filter(this::has).toList());
     }
 
     /** Returns the space that the budget has left; negative if the budget is exceeded. */

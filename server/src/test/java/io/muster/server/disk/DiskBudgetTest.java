@@ -36,6 +36,7 @@ class DiskBudgetTest
 
     private final Map<String, String> given = new HashMap<>(Map.of("server.makeRoom", "true"));
     private final List<String> log = new ArrayList<>();
+    private final List<Path> databases = new ArrayList<>();
 
     @TempDir
     private Path data;
@@ -283,6 +284,18 @@ class DiskBudgetTest
     }
 
     @Test
+    void shouldAlertOfTheVolumeOfAShardThatWasAddedElsewhere() throws Exception
+    {
+        final DiskBudget budget = open();
+        databases.add(file(other.resolve("shard-1.db"), 800));
+
+        budget.poll(0);
+
+        final String alert = alerts.text(AlertKind.DISK_RUNS_OUT).orElseThrow();
+        assertTrue(alert.contains("shard-1.db has 200 MiB free; 800 MiB used"), alert);
+    }
+
+    @Test
     void shouldCountOnlyTheWrittenPartOfASparseFile() throws Exception
     {
         final byte[] written = new byte[(int)MIB];
@@ -296,7 +309,7 @@ class DiskBudgetTest
         alerts = new NodeAlerts();
         kept = new KeptBackups(backups, log::add);
         final BudgetSettings settings = new BudgetSettings(Settings.of(null, given), data,
-            List.of(data.resolve("session-1"), data.resolve("game-1")), 256 * MIB, 256 * MIB);
+            List.of(data.resolve("session-1"), data.resolve("game-1")), () -> databases, 256 * MIB, 256 * MIB);
         final DiskBudget budget = new DiskBudget(settings, kept, () -> 150 * MIB, alerts, this::volumeOf, log::add);
         budget.open();
         return budget;
