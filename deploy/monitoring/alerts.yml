@@ -210,6 +210,7 @@ groups:
           muster_session_users / muster_session_connections_limit > 0.85
           or muster_session_connections / muster_session_connections_limit > 0.85
           unless on (cluster, instance) muster_master_is_leader
+          or muster_session_users / muster_session_newcomers_limit > 0.95
         for: 5m
         labels: {severity: ticket, limit: connections}
         annotations:

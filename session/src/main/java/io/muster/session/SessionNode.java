@@ -152,6 +152,8 @@ public final class SessionNode implements Node
     {
         counters.sample("muster_session_connections_limit", "session.connectionsMax")
             .set(session.gateway.connectionsMax);
+        counters.counter("newcomers_limit", "users from which only players with a key are accepted")
+            .set(session.gateway.limits.guestsMax);
         return new StatusPage(node.status, counters, agent::isHealthy)
             .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))
             .probes(new NodeProbes(

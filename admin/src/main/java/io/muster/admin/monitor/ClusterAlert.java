@@ -20,6 +20,8 @@ record ClusterAlert(String name, String target, boolean isCritical, String text,
 {
     private static final long BEHIND_BYTES = 8 << 20;
     private static final double FULL = 0.85;
+    /** Counts only if session.keyConnections keeps more than its default from newcomers. */
+    private static final double FULL_FOR_NEWCOMERS = 0.95;
     private static final long CRASH_SHOWN_MS = 15 * 60_000;
 
     ClusterAlert(
@@ -101,7 +103,8 @@ record ClusterAlert(String name, String target, boolean isCritical, String text,
         }
         // The masters do not count the tickets of a match node.
         final long load = Math.max(process.row().path("load").asLong(), process.number("tickets"));
-        if (process.row().has("capacity") && load > FULL * process.row().path("capacity").asLong())
+        if (process.row().has("capacity") && load > FULL * process.row().path("capacity").asLong() ||
+            process.status().has("newcomers_limit") && load > FULL_FOR_NEWCOMERS * process.number("newcomers_limit"))
         {
             alerts.add(new ClusterAlert(AlertKind.FULL, name, false, name + " is more than 85 % full",
                 "Add a node, or raise its limit."));

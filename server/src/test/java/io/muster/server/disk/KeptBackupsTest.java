@@ -33,7 +33,8 @@ class KeptBackupsTest
         }
 
         new KeptBackups(dir, (line) -> {}).prune(2,
-            new BudgetSettings(Settings.of(null, Map.of("server.makeRoom", makesRoom)), dir, List.of(), 0, 0));
+            new BudgetSettings(
+                Settings.of(null, Map.of("server.makeRoom", makesRoom)), dir, List.of(), List::of, 0, 0));
 
         assertEquals(days, new BackupFolder(dir).backups().stream()
             .map((backup) -> backup.getFileName().toString().substring(8, 10)).collect(Collectors.joining(" ")));
