@@ -60,7 +60,7 @@ public final class Gateway implements AutoCloseable
      */
     private static final int ACCEPTS_MAX = 256;
     /** The kernel's buffer for data that a player has not read. Without a limit it grows to megabytes for each. */
-    private static final int SEND_BYTES = 128 * 1024;
+    static final int SEND_BYTES = 128 * 1024;
     private static final long CLOSE_MS = 2_000;
 
     private final GatewaySettings settings;
@@ -234,7 +234,8 @@ public final class Gateway implements AutoCloseable
                 new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_MAX))
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.SO_SNDBUF, SEND_BYTES)
+            // A download gets at most one buffer in each round trip, so the kernel sizes the buffers of the site.
+            .childOption(ChannelOption.SO_SNDBUF, siteOrNull == null ? SEND_BYTES : null)
             .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
                 new WriteBufferWaterMark(1, 1)) // The pipeline is notified when the socket has accepted all data.

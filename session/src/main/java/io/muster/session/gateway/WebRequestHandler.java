@@ -4,6 +4,7 @@ import io.muster.session.address.ForwardedHeader;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -29,8 +30,8 @@ final class WebRequestHandler extends ChannelInboundHandlerAdapter
 {
     /** A connection is closed if the site takes so long to begin a reply. The site may read a large file first. */
     private static final long REPLY_NS = TimeUnit.SECONDS.toNanos(60);
-    /** A connection is closed if it takes so long to read a part of a reply. */
-    private static final long PART_NS = TimeUnit.SECONDS.toNanos(20);
+    /** A connection is closed if it takes so long to make room for a part of a reply in the kernel's buffer. */
+    private static final long PART_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final GatewayEventLoop loop;
     private final Connection connection;
@@ -70,6 +71,7 @@ final class WebRequestHandler extends ChannelInboundHandlerAdapter
         else if (!request.decoderResult().isSuccess() ||
             request.headers().containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true))
         {
+            context.channel().config().setOption(ChannelOption.SO_SNDBUF, Gateway.SEND_BYTES);
             context.fireChannelRead(request);
             if (!context.isRemoved())
             {
