@@ -33,21 +33,21 @@ public final class AdminClient
     private static final int PORT_MAX = 65_535;
     private static final int TIMEOUT_MS = 30_000;
     private static final String ANY_ADDRESS = "0\\.0\\.0\\.0|::";
-    private static final String LOOPBACK = "http://(localhost|127\\.[0-9.]+|\\[::1])(:[0-9]+)?/?";
+    private static final String LOOPBACK = "http://(localhost|127\\.[0-9.]+|\\[::1])(:[0-9]+)?(/.*)?";
 
     private final HttpCaller http;
     private final String server;
     private final AccessToken token;
 
     /**
-     * @param server    such as {@code https://admin.example.com:20090}.
+     * @param server    such as {@code https://admin.example.com:20090}; with a path if a proxy has the API there.
      * @param tokenFile contains the token and nothing else.
      * @param caFile    PEM certificates of a private authority; null to trust the public ones.
      * @throws CodedException OPTION_INVALID, API_UNENCRYPTED, CONFIG_MISSING.
      */
     public AdminClient(final String server, final Path tokenFile, final Path caFile)
     {
-        if (!server.matches("https?://[^/\\s]+/?"))
+        if (!server.matches("https?://[^/\\s]+(/[\\w.~%-]+)*/?"))
         {
             throw ErrorCode.OPTION_INVALID.exception("'" + server + "' is not a URL such as https://host:20090");
         }
@@ -143,11 +143,24 @@ public final class AdminClient
         }
         if (reply.status() >= HttpURLConnection.HTTP_MULT_CHOICE)
         {
+            if (!reply.text().startsWith("{"))
+            {
+                throw errorOfProxy(reply.status(), bodyOrNull);
+            }
             final JsonNode body = JSON.readTree(reply.body());
             throw errorOf(body.path("code").asText(), body.path("detail").asText()).orElseGet(() ->
                 ErrorCode.API_UNREACHABLE.exception(server + " replied with an unknown code: " + body));
         }
         return reply.body();
+    }
+
+    private CodedException errorOfProxy(final int status, final byte[] bodyOrNull)
+    {
+        return ErrorCode.API_UNREACHABLE.exception(
+            status == HttpURLConnection.HTTP_ENTITY_TOO_LARGE && bodyOrNull != null ?
+            "a proxy at " + server + " refuses a request of " + -(-bodyOrNull.length >> 10) +
+            " KiB; raise its limit, such as client_max_body_size of nginx" :
+            server + " replied with the status " + status + ", and not as an admin API does");
     }
 
     /** Returns the exception for a code such as {@code M0314}, or empty if this build has no such code. */

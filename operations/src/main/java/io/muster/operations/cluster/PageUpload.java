@@ -25,11 +25,12 @@ import java.util.stream.IntStream;
  */
 public final class PageUpload
 {
-    /** The bytes and the files of one request. A master syncs each file before it replies. */
-    private static final int REQUEST_BYTES = 2 << 20;
+    /** With its headers a request stays below 1 MiB, the default limit of nginx. */
+    private static final int REQUEST_BYTES = 1_000 << 10;
+    /** The files of one request. A master syncs each file before it replies. */
     private static final int REQUEST_PARTS = 64;
     /** The query is repeated after so many requests, since the masters delete what no upload has named lately. */
-    private static final int REQUESTS_PER_QUERY = 32;
+    private static final int REQUESTS_PER_QUERY = 64;
     /** A part is not taken if a master has returned meanwhile, or if the beginning of its file was damaged. */
     private static final int REFUSALS_MAX = 3;
 

@@ -133,6 +133,18 @@ class PageUploadTest
     }
 
     @Test
+    void shouldPassAProxyThatTakesOneMebibyte()
+    {
+        build();
+
+        assertEquals("Sent 2 of the 2 files of the page, 3073 KiB.", upload((parts) ->
+        {
+            assertTrue(PagePart.encode(parts).length <= 1 << 20);
+            return master.store(parts);
+        }));
+    }
+
+    @Test
     void shouldContinueACutUpload()
     {
         build();
@@ -145,7 +157,7 @@ class PageUploadTest
             return master.store(parts);
         }));
 
-        assertEquals("Sent 1 of the 2 files of the page, 1025 KiB.", upload(master::store));
+        assertEquals("Sent 1 of the 2 files of the page, 2073 KiB.", upload(master::store));
     }
 
     @Test
