@@ -66,7 +66,7 @@ public final class ClusterMonitor implements AutoCloseable
         this.masters = masters;
         cluster = new AtomicReference<>(masters);
         this.hostsFile = hostsFile;
-        timeline = new Timeline(new TimelineFile(timelineFile));
+        timeline = new Timeline(new TimelineFile(timelineFile), isInServer);
         thread.scheduleWithFixedDelay(this::poll, 0, 1, TimeUnit.SECONDS);
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.alert.AlertKind;
 import io.muster.operations.local.NodeStatus;
 import io.muster.operations.operate.Operation;
 
@@ -25,6 +26,8 @@ final class Timeline
     private static final String CPU_MS = "process_cpu_ms_total";
     private static final String UNSEEN = "elected before the admin process started";
     private static final Set<String> MOVE_THE_LEADER = Set.of("promote", "demote");
+    private static final Set<String> ABSENCES =
+        Set.of(AlertKind.UP.rule, AlertKind.NO_LEADER.rule, AlertKind.NO_NODE.rule, AlertKind.NO_WORLD_NODE.rule);
 
     private final Deque<ObjectNode> events = new ArrayDeque<>();
     private final Map<String, String> builds = new HashMap<>();
@@ -39,11 +42,14 @@ final class Timeline
     /** A lower value shows that the process has restarted between two readings. Unknown until a leader is seen. */
     private long leaderCpuMs = -1;
     private long snapshotPosition;
+    /** True until all nodes of a lone server have been up. They start after its admin node, which is no fault. */
+    private boolean isStarting;
 
-    /** Continues the timeline in a file. */
-    Timeline(final TimelineFile file)
+    /** Continues the timeline in a file. @param isInServer true if the nodes start with this process. */
+    Timeline(final TimelineFile file, final boolean isInServer)
     {
         this.file = file;
+        isStarting = isInServer;
         final JsonNode stored = file.read();
         stored.path("events").valueStream().filter(JsonNode::isObject).limit(EVENTS_MAX)
             .forEach((event) -> events.add((ObjectNode)event));
@@ -64,7 +70,10 @@ final class Timeline
     private synchronized void findEvents(final ClusterReading now, final RateSample sample)
     {
         final Map<String, String> raised = new LinkedHashMap<>();
-        ClusterAlert.of(now).forEach((alert) -> raised.put(alert.text(), alert.target()));
+        final List<ClusterAlert> present = ClusterAlert.of(now);
+        isStarting &= now.masters().size() == 1 && present.stream().anyMatch(Timeline::isAboutAbsence);
+        present.stream().filter((alert) -> !isStarting || !isAboutAbsence(alert))
+            .forEach((alert) -> raised.put(alert.text(), alert.target()));
         raised.keySet().stream().filter((text) -> !alerts.containsKey(text)).forEach((text) -> add(now,
             now.process(raised.get(text)).filter(ProcessReading::isDown).isPresent() ? "fault" : "alert",
             raised.get(text), text));
@@ -90,6 +99,11 @@ final class Timeline
                     .put("detail", "before: " + before);
             }
         }
+    }
+
+    private static boolean isAboutAbsence(final ClusterAlert alert)
+    {
+        return ABSENCES.contains(alert.name());
     }
 
     private long term()

@@ -262,7 +262,7 @@ class MonitorTest
     /** Starts a timeline as a new admin process does, and returns it after some readings. */
     private Timeline timeline(final ClusterReading... readings)
     {
-        final Timeline timeline = new Timeline(new TimelineFile(folder.resolve("timeline.json").toString()));
+        final Timeline timeline = new Timeline(new TimelineFile(folder.resolve("timeline.json").toString()), false);
         Stream.of(readings).forEach((now) -> timeline.onReading(now, sampler.sample(now)));
         return timeline;
     }
@@ -285,6 +285,22 @@ class MonitorTest
             "master-0 is down", "No master leads"), aboutMasters(timeline(
             reading(0, 1, 0, "leader", "follower", "follower"), reading(1, 1, 0, "", "follower", "follower"),
             reading(2, 2, 0, "", "leader", "follower"), reading(3, 2, 0, "follower", "leader", "follower"))));
+    }
+
+    @Test
+    void shouldRecordNoFaultWhileALoneServerStarts()
+    {
+        final Timeline timeline = new Timeline(new TimelineFile(""), true);
+        final ClusterReading down = reading(0, 0, 0, "");
+        final ClusterReading up = new ClusterReading(1, Stream.concat(reading(1, 0, 0, "leader").processes().stream(),
+            Stream.of("session", "game").map((kind) -> node(kind + "-1", true, Map.of()))).toList(),
+            Map.of(), List.of());
+
+        Stream.of(down, reading(0, 0, 0, "leader"), up).forEach((now) -> timeline.onReading(now, sampler.sample(now)));
+        assertEquals(List.of("election"), timeline.events().stream().map((it) -> it.path("kind").asText()).toList());
+
+        timeline.onReading(down, sampler.sample(down));
+        assertEquals("master-0 is down", aboutMasters(timeline).get(0));
     }
 
     @Test
