@@ -5,6 +5,7 @@ import io.muster.operations.progress.ProgressLine;
 import io.muster.replay.backup.BackupDamage;
 import io.muster.replay.backup.BackupManifest;
 import io.muster.replay.backup.BackupText;
+import io.muster.replay.backup.VersionCopies;
 import io.muster.replay.log.LogDirectory;
 import io.muster.replay.state.ReplayedMaster;
 import picocli.CommandLine.Command;
@@ -81,6 +82,8 @@ final class BackupVerifyCommand implements Callable<Integer>
                 throw ErrorCode.BACKUP_DAMAGED.exception(place + " is intact, but its replay by this build has" +
                     " another state than the masters had; use the build that made it: " + manifest.build());
             }
+            VersionCopies.missing(backup, replay.engine().versions().names()).forEach((version) ->
+                spec.commandLine().getErr().println("warning: the backup lacks files of the version " + version));
         }
         spec.commandLine().getOut().println(isJson ? BackupText.json(place, manifest).toPrettyString() :
             String.format(Locale.ROOT, "%s is intact: %,d bytes, verified to %s (position %,d).",

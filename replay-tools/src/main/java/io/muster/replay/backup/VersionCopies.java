@@ -33,6 +33,7 @@ public final class VersionCopies
     /** The space that the pages leave to a server on the same disk. */
     private static final long RESERVE_BYTES = 256L << 20;
     private static final long PROGRESS_BYTES = 128L << 20;
+    private static final int ATTEMPTS_MAX = 3;
 
     private VersionCopies()
     {
@@ -47,19 +48,14 @@ public final class VersionCopies
         {
             backups = all.sorted(Comparator.reverseOrder()).toList();
         }
+        final VersionTransfer transfer = masters.cluster().versions();
         for (final VersionFile file : filesOf(versions))
         {
             final Path copy = DurableFiles.createDirectories(partial.resolve(VersionFile.FOLDER)).resolve(file.name());
-            try
+            if (!linkEarlier(backups, partial, copy, file::isIn))
             {
-                if (!linkEarlier(backups, partial, copy, file::isIn))
-                {
-                    masters.cluster().versions().fetch(file, copy);
-                }
-            }
-            catch (final CodedException missing)
-            {
-                out.accept("warning: the backup lacks a version: " + missing.getMessage());
+                problemOf(() -> transfer.fetch(file, copy), masters)
+                    .ifPresent((problem) -> out.accept("warning: the backup lacks a version: " + problem));
             }
         }
         final List<PageContent> contents = contentsOf(partial, versions);
@@ -68,12 +64,12 @@ public final class VersionCopies
             out.accept("adding the " + contents.size() + " files of the pages");
             DurableFiles.createDirectories(contents.get(0).in(partial).getParent());
             fetch(contents.stream().filter((it) -> !linkEarlier(backups, partial, it.in(partial), it::isIn)).toList(),
-                partial, masters.cluster().versions(), out);
+                partial, masters, out);
         }
     }
 
     private static void fetch(
-        final List<PageContent> contents, final Path partial, final VersionTransfer masters, final Consumer<String> out)
+        final List<PageContent> contents, final Path partial, final MasterPages masters, final Consumer<String> out)
         throws IOException
     {
         final long needed = contents.stream().mapToLong(PageContent::length).sum();
@@ -83,6 +79,7 @@ public final class VersionCopies
             throw ErrorCode.BACKUP_SPACE_SHORT.exception("the new files of the pages need " +
                 (needed + RESERVE_BYTES >> 20) + " MiB, and " + partial.getParent() + " has " + (free >> 20) + " MiB");
         }
+        final VersionTransfer transfer = masters.cluster().versions();
         final List<String> problems = new ArrayList<>();
         long done = 0;
         for (final PageContent content : contents)
@@ -92,19 +89,37 @@ public final class VersionCopies
                 out.accept("copying the pages, " + (done >> 20) + " of " + (needed >> 20) + " MiB");
             }
             done += content.length();
-            try
-            {
-                masters.fetch(content, content.in(partial));
-            }
-            catch (final CodedException missing)
-            {
-                problems.add(missing.getMessage());
-            }
+            problemOf(() -> transfer.fetch(content, content.in(partial)), masters).ifPresent(problems::add);
         }
         if (!problems.isEmpty())
         {
             out.accept("warning: the backup lacks " + problems.size() + " files of pages: " + problems.get(0));
         }
+    }
+
+    /**
+     * Fetches a file, and returns the reason if the masters lack it. Such a file must not prevent all backups. But
+     * masters that are paused or down may have the file, and a backup without it would push out the whole backups.
+     *
+     * @throws CodedException NOBODY_LEADS if the masters do not reply.
+     */
+    private static Optional<String> problemOf(final Runnable fetch, final MasterPages masters)
+    {
+        String problem = null;
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++)
+        {
+            try
+            {
+                fetch.run();
+                return Optional.empty();
+            }
+            catch (final CodedException missing)
+            {
+                MasterPages.leaderOf(masters.readAll());
+                problem = missing.getMessage();
+            }
+        }
+        return Optional.of(problem);
     }
 
     private static boolean linkEarlier(
