@@ -16,14 +16,18 @@ import io.muster.console.report.ScriptSummary;
 import io.muster.console.report.SocialSummary;
 import io.muster.console.report.StatusLine;
 import io.muster.console.report.Verdict;
+import io.muster.node.alert.NodeAlerts;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.text.JarList;
 import io.muster.operations.find.CrashReader;
+import io.muster.operations.host.ClusterFile.ServerEntry;
 import io.muster.operations.local.BackgroundCluster;
 import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 import io.muster.operations.progress.ProgressLine;
 import io.muster.server.project.JarGameNames;
 import picocli.CommandLine.Command;
@@ -55,11 +59,13 @@ import java.util.stream.Stream;
         "  ./muster bots --game arena --rate 20 --profile spike --report report.html",
         "  ./muster bots --profile social --report social.html     guilds, parties, chat and scores",
         "  ./muster bots --from-capture data/session-1,data/session-2 --speed 2",
-        "  ./muster bots --nodes play.example.com:7000 --tls     session nodes of any cluster"
+        "  ./muster bots --nodes play.example.com:7000 --tls     session nodes of any cluster",
+        "  ./muster bots --nodes wss://play.example.com/           a server, from another machine"
     })
 public final class BotsCommand implements MusterCommand
 {
     private static final int PLAYERS_MAX = 100_000;
+    private static final String CERTIFICATE = NodeAlerts.FACT_KEY + "certificate";
     private static final int FINISH_S = 30;
     private static final int SCRIPT_FINISH_S = 120;
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -222,7 +228,7 @@ public final class BotsCommand implements MusterCommand
 
     private List<SessionNode> sessionNodes(final LocalCluster cluster)
     {
-        final List<String> endpoints = nodes != null ? nodes : cluster != null ? cluster.playerEndpoints() :
+        final List<String> endpoints = nodes != null ? nodes : cluster != null ? endpointsOf(cluster) :
             options.cluster().rows("nodes", "kind=session up=yes", null, Integer.MAX_VALUE).stream()
                 .map((row) -> Endpoint.of(row.path("playerHost").asText(), row.path("tcpPort").asInt())).toList();
         if (endpoints.isEmpty())
@@ -237,6 +243,17 @@ public final class BotsCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--nodes: " + ex.getMessage());
         }
+    }
+
+    /** The TCP port of a server is on loopback, which its certificate does not name. So players take its URL. */
+    private List<String> endpointsOf(final LocalCluster cluster)
+    {
+        final ServerEntry server = BackgroundCluster.file(options.data().orElseThrow()).server();
+        final List<LocalNode> sessions = cluster.nodes(ProcessKind.SESSION);
+        final boolean needsUrl = server != null && sessions.size() == 1 &&
+            !server.url().startsWith("wss://" + sessions.get(0).spec().host() + ":") &&
+            cluster.status(sessions.get(0)).filter((it) -> it.values().has(CERTIFICATE)).isPresent();
+        return needsUrl ? List.of(server.url()) : cluster.playerEndpoints();
     }
 
     private Verdict play(final PlayerSimulationSettings settings, final LocalCluster observed)

@@ -111,7 +111,7 @@ class DomainIT
         Await.until(Operator.COMMAND_S, server::log, () -> isIssued(served()));
         assertEquals("the page",
             HTTP.withTrust(PemFile.trusting("test", pebble.rootFile())).send("https" + address, Map.of(), null).text());
-        server.operator.run("bots --nodes wss" + address + " --trust root.pem --players 4 --seconds 2");
+        server.operator.run("bots --trust root.pem --players 4 --seconds 2");
         final String token = Files.readString(server.operator.data().resolve("conf/status.token")).strip();
         final String metrics = HTTP.send("http://127.0.0.1:" + ports.port(STATUS) + "/metrics",
             Map.of("Authorization", "Bearer " + token), null).text();
