@@ -44,6 +44,7 @@ final class BackupForm
         {
             throw ErrorCode.SETTING_MALFORMED.exception("server.s3: " + ex.getMessage());
         }
+        alerts.fact("upload", bucket == null ? null : "none to " + bucket.url() + " since the start");
     }
 
     /** Returns the words after {@code muster backup} that make a backup. */

@@ -1,5 +1,6 @@
 package io.muster.server.acme;
 
+import io.muster.node.alert.NodeAlerts;
 import io.muster.server.acme.Authority.OrderException;
 
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
@@ -85,7 +85,7 @@ final class CertificateRenewal
     /** Returns the time of the next renewal in words, or null if there is no certificate. */
     String schedule()
     {
-        return certificateOrNull == null ? null : "due at " + due.truncatedTo(ChronoUnit.SECONDS);
+        return certificateOrNull == null ? null : "due at " + NodeAlerts.timeOf(due);
     }
 
     /** Orders a certificate if that is due. The call is cheap otherwise. */
@@ -143,7 +143,8 @@ final class CertificateRenewal
                     clock.instant().plus(lifeOf(certificateOrNull).dividedBy(3)));
             }
             backoff.succeed();
-            log.accept("valid until " + certificateOrNull.getNotAfter().toInstant() + "; its renewal is " + schedule());
+            log.accept("valid until " + NodeAlerts.timeOf(certificateOrNull.getNotAfter().toInstant()) +
+                "; its renewal is " + schedule());
         }
         catch (final OrderException ex)
         {

@@ -114,6 +114,8 @@ final class ProjectBuild
 
     private Path runMaven(final ProjectPom model) throws IOException
     {
+        // Maven prints nothing, and may download for minutes.
+        System.err.println("Building " + root + " with Maven ...");
         require(new ProcessBuilder("sh", "mvnw", "-q", "-B", "package", "-Dmaven.test.skip")
             .directory(root.toFile()).inheritIO().start().onExit().join().exitValue());
         return root.resolve("target/" + model.artifactId() + ".jar");
