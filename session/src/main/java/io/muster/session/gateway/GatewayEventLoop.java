@@ -147,6 +147,7 @@ final class GatewayEventLoop implements OutboundListener
     void opened(final Connection connection)
     {
         clock.update();
+        connections.endIdle(connection); // A connection of the site may have stalled during its upgrade.
         connection.open(clock.nanoTime());
         filter.open(connection);
         if (!connection.isCounted || !writer.notifyOpened(connection))
