@@ -1,12 +1,15 @@
 package io.muster.failover.operate;
 
 import io.muster.console.local.LocalAdminApi;
+import io.muster.game.runner.Editions;
 import io.muster.node.Await;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
 import io.muster.node.version.PageContent;
+import io.muster.operations.cluster.PortableJar;
 import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.PortBlock;
+import io.muster.server.project.BundleWriter;
 import io.muster.server.project.Project;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,8 +88,14 @@ class LargePageIT
     void shouldDeployADownloadedVersionOnAnotherServer() throws IOException
     {
         release = new StudioProject(folder.resolve("release")).write("web/public/index.html", "first page");
-        Project.of(StudioProject.in(folder).root(), folder.resolve("build"), false)
-            .build("", release.root().resolve("game.jar"));
+        final Path jar = Project.of(StudioProject.in(folder).root(), folder.resolve("build"), false)
+            .build("", folder.resolve("game.jar"));
+        // With the edition, a page that is small enough for an upload of the admin API lies outside its jar too.
+        try (BundleWriter writer = new BundleWriter(jar))
+        {
+            writer.addText(Editions.FILE, Files.writeString(folder.resolve("edition"), "1"));
+            writer.write(release.root().resolve("game.jar"));
+        }
         writeMedia("film.mp4", FILM_BYTES, "end 1");
         try (ports; OperatedServer started = new OperatedServer(folder))
         {
@@ -96,6 +105,7 @@ class LargePageIT
             final String second = StudioProject.versionIn(server.operator.runRemote("deploy release"));
             callApi("/files/" + first + ".jar", "first.jar", BodyPublishers.noBody());
             callApi("/files/" + second + ".jar", "second.jar", BodyPublishers.noBody());
+            assertTrue(PortableJar.is(folder.resolve("second.jar")));
             server.down();
             FileTrees.delete(folder.resolve("data"));
 
@@ -130,7 +140,8 @@ class LargePageIT
         expect("Sent 2 of the 3 files of the page, 20 MiB.", trial.err());
         assertEquals("end 2", endOf("/versions/" + StudioProject.versionIn(trial.out()) + "/music.ogg"));
         expect("is current", operator.run("deploy release"));
-        Await.until(Operator.COMMAND_S, server::log, () -> get("/main-1.js").text().equals("first script"));
+        Await.until(Operator.COMMAND_S, server::log,
+            () -> get("/main-1.js", Map.of("Referer", "http://127.0.0.1/")).text().equals("first script"));
         assertEquals("second page", get("/").text());
         assertEquals("end 2", endOf("/music.ogg"));
         assertEquals("end 1", endOf("/versions/" + first + "/film.mp4"));
