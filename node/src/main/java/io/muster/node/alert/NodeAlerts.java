@@ -145,7 +145,8 @@ public final class NodeAlerts
         facts.putIfAbsent("disk", () -> sizeOf(dir.toFile().getUsableSpace()) + " free");
     }
 
-    private static String sizeOf(final long bytes)
+    /** Returns a size as the texts of alerts and facts have it. */
+    public static String sizeOf(final long bytes)
     {
         return bytes < 1L << 30 ? (bytes >> 20) + " MiB" : String.format(Locale.ROOT, "%.1f GiB", bytes / 0x1p30);
     }

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
@@ -28,6 +27,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import static io.muster.node.alert.NodeAlerts.sizeOf;
 
 /**
  * Keeps the files of a server within the budget of each volume, makes room for backups, and reports for how long the
@@ -196,8 +197,8 @@ public final class DiskBudget implements AutoCloseable
             final OptionalDouble lastsMs = left < 0 ? OptionalDouble.of(0) :
                 Stream.of(own, ofVolume).filter((growth) -> growth == own || growth.historyMs() >= DAY_MS)
                 .flatMapToDouble((growth) -> growth.lastsMs(left).stream()).min();
-            final String text = sizeText(free) + " free; " + sizeText(used) + " used of a budget of " +
-                sizeText(Math.max(0, used + room)) + ", which " + daysText(lastsMs) +
+            final String text = sizeOf(free) + " free; " + sizeOf(used) + " used of a budget of " +
+                sizeOf(Math.max(0, used + room)) + ", which " + daysText(lastsMs) +
                 (lastsMs.orElse(0) > 0 && own.historyMs() < DAY_MS ? " (measured for less than a day)" : "");
             facts.add((facts.isEmpty() ? "" : budget.dir + ": ") + text);
             if (lastsMs.orElse(Double.MAX_VALUE) <= Math.min(ALERT_DAYS * DAY_MS, FORESIGHT_MAX * own.historyMs()))
@@ -273,8 +274,8 @@ public final class DiskBudget implements AutoCloseable
         dropOlder(budget, neededBytes);
         final long used = budget.usedBytes();
         return budget.has(settings.data) && used + neededBytes > settings.bytesMax ?
-            ErrorCode.BACKUP_SPACE_SHORT.code() + " the backup needs " + sizeText(neededBytes) + ", and " +
-            sizeText(used) + " of server.diskMax = " + sizeText(settings.bytesMax) + " are used" : null;
+            ErrorCode.BACKUP_SPACE_SHORT.code() + " the backup needs " + sizeOf(neededBytes) + ", and " +
+            sizeOf(used) + " of server.diskMax = " + sizeOf(settings.bytesMax) + " are used" : null;
     }
 
     /** Makes room for the files of a deployment, and returns the bytes that they may take. */
@@ -344,12 +345,6 @@ public final class DiskBudget implements AutoCloseable
             days < 1 ? "lasts less than 1 day" :
             days > SHOWN_DAYS_MAX ? "lasts more than " + SHOWN_DAYS_MAX + " days" :
             "lasts about " + Math.round(days) + (Math.round(days) == 1 ? " day" : " days");
-    }
-
-    private static String sizeText(final long bytes)
-    {
-        return bytes < 1L << 30 ? (bytes >> 20) + " MiB" :
-            String.format(Locale.ROOT, "%.1f GiB", (double)bytes / (1L << 30));
     }
 
     @Override
