@@ -21,6 +21,11 @@ interface ObjectStore extends AutoCloseable
     /** Returns the objects with some keys. */
     Map<String, StoredObject> list(Predicate<String> isWanted);
 
+    /** Announces the size of the next transfers together, for the lines of progress. */
+    default void expect(final long bytes)
+    {
+    }
+
     /** Returns the content of an object that has a known size. */
     InputStream read(String key, long bytes);
 

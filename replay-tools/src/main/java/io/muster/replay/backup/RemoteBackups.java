@@ -119,14 +119,14 @@ public final class RemoteBackups implements AutoCloseable
         store.put(remote.manifestKey(), backup.resolve(BackupManifest.NAME));
         // Uploads that fail for days must not fill the bucket. The new description protects the shared files.
         deleteAll(readAll(), isLeftBy(remote));
-        for (final BackupFile file : remote.manifest().files())
+        final List<BackupFile> lacking =
+            remote.manifest().files().stream().filter((file) -> remote.keyOf(file).isEmpty()).toList();
+        store.expect(lacking.stream()
+            .mapToLong((file) -> BlockGzip.stored(backup.resolve(file.name())).toFile().length()).sum());
+        for (final BackupFile file : lacking)
         {
             final Path path = backup.resolve(file.name());
-            if (remote.keyOf(file).isEmpty())
-            {
-                final boolean isCompressed = BlockGzip.isCompressed(path);
-                store.put(remote.possibleKeysOf(file).get(isCompressed ? 1 : 0), BlockGzip.stored(path));
-            }
+            store.put(remote.possibleKeysOf(file).get(BlockGzip.isCompressed(path) ? 1 : 0), BlockGzip.stored(path));
         }
         store.put(remote.hashKey(), backup.resolve(BackupManifest.HASH_NAME));
     }
@@ -281,6 +281,8 @@ public final class RemoteBackups implements AutoCloseable
         final Path dir = parent.resolve(backup.name());
         fetch(backup, backup.manifestKey(), dir.resolve(BackupManifest.NAME));
         fetch(backup, backup.hashKey(), dir.resolve(BackupManifest.HASH_NAME));
+        store.expect(backup.manifest().files().stream().flatMap((file) -> backup.keyOf(file).stream())
+            .mapToLong((key) -> backup.objects().get(key).bytes()).sum());
         for (final BackupFile file : backup.manifest().files())
         {
             final Optional<String> key = backup.keyOf(file);

@@ -68,6 +68,8 @@ final class S3Bucket implements ObjectStore
     private final S3Client client;
 
     private long reportedNs = System.nanoTime();
+    private long expectedBytes;
+    private long transferredBytes;
 
     /** @throws io.muster.node.error.CodedException CONFIG_MISSING or CONFIG_MALFORMED without usable credentials. */
     S3Bucket(final S3Location location, final Consumer<String> progress)
@@ -171,7 +173,7 @@ final class S3Bucket implements ObjectStore
                     throw failure("read", key, "the reply is empty");
                 }
                 offset += part.length;
-                report("downloading", key, offset, bytes);
+                report("downloading", key, part.length);
                 return new ByteArrayInputStream(part);
             }
         })
@@ -194,7 +196,7 @@ final class S3Bucket implements ObjectStore
             final byte[] all = Files.readAllBytes(file);
             call("write", key, () -> client.putObject(
                 (it) -> it.bucket(bucket).key(name).contentMD5(Md5Utils.md5AsBase64(all)), bodyOf(all)));
-            report("uploading", key, bytes, bytes);
+            report("uploading", key, bytes);
             return;
         }
         deleteParts(key);
@@ -211,7 +213,7 @@ final class S3Bucket implements ObjectStore
                 final String tag = call("write", key, () -> client.uploadPart((it) -> it.bucket(bucket).key(name)
                     .uploadId(id).partNumber(number).contentMD5(Md5Utils.md5AsBase64(part)), bodyOf(part))).eTag();
                 parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
-                report("uploading", key, sent + part.length, bytes);
+                report("uploading", key, part.length);
             }
         }
         call("write", key, () -> client.completeMultipartUpload(
@@ -230,13 +232,21 @@ final class S3Bucket implements ObjectStore
             () -> new ByteArrayInputStream(bytes), bytes.length, "application/octet-stream");
     }
 
-    private void report(final String verb, final String key, final long done, final long bytes)
+    @Override
+    public void expect(final long bytes)
     {
+        expectedBytes = bytes;
+        transferredBytes = 0;
+    }
+
+    private void report(final String verb, final String key, final long bytes)
+    {
+        transferredBytes += bytes;
         if (System.nanoTime() - reportedNs >= PROGRESS_NS)
         {
             reportedNs = System.nanoTime();
-            progress.accept(verb + " " + key +
-                (bytes > PART_BYTES ? String.format(Locale.ROOT, ": %,d of %,d MiB", done >> 20, bytes >> 20) : ""));
+            progress.accept(transferredBytes > expectedBytes ? verb + " " + key : String.format(Locale.ROOT,
+                "%s the backup, %,d of %,d MiB", verb, transferredBytes >> 20, expectedBytes >> 20));
         }
     }
 
