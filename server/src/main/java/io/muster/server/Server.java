@@ -89,6 +89,7 @@ public final class Server implements Node
     private ErrorHandler onFailure;
     private LocalCluster cluster;
     private volatile StartingNode game;
+    private volatile boolean wasReady;
     private volatile boolean hasStarted;
     private boolean isClosed;
 
@@ -107,7 +108,8 @@ public final class Server implements Node
         world = new WorldNode(settings.of(ProcessKind.WORLD), threads);
         match = new MatchNode(settings.of(ProcessKind.MATCH), threads);
         site = new PublicSite(settings.ofServer(), project.page(),
-            new VersionPages(plan.masterDir(), plan.data().resolve("pages"), this::versions, served::versionOfFolder),
+            new VersionPages(plan.masterDir(), plan.data().resolve("pages"), this::versions, served::versionOfFolder,
+                () -> wasReady),
             plan.data().resolve("page-cache"), world::readApi,
             new ReadApiSettings(settings.of(ProcessKind.WORLD)).idleNs);
         session = new SessionNode(settings.of(ProcessKind.SESSION), threads, site);
@@ -260,7 +262,9 @@ public final class Server implements Node
     @Override
     public boolean hasStarted()
     {
-        if (!hasStarted && isReady() && served.deploy(direct(), settings.deployments(), () -> versions().current()))
+        final boolean isDue = !hasStarted && isReady();
+        wasReady |= isDue;
+        if (isDue && served.deploy(direct(), settings.deployments(), () -> versions().current()))
         {
             // The start leaves more garbage than hours of play, and the heap would keep that size.
             System.gc();

@@ -131,10 +131,16 @@ public final class PublicSite implements WebSite, AutoCloseable
         }
         catch (final IOException | UncheckedIOException ex)
         {
-            final FullHttpResponse refusal = textOf(HttpResponseStatus.SERVICE_UNAVAILABLE, "The file is not ready.");
-            refusal.headers().set(HttpHeaderNames.RETRY_AFTER, 1);
-            out.apply(refusal);
+            out.apply(retryOf("The file is not ready."));
         }
+    }
+
+    /** A browser ignores {@code Retry-After}, but reloads a document for {@code Refresh}. */
+    private static FullHttpResponse retryOf(final String sentence)
+    {
+        final FullHttpResponse refusal = textOf(HttpResponseStatus.SERVICE_UNAVAILABLE, sentence);
+        refusal.headers().set(HttpHeaderNames.RETRY_AFTER, 1).set("Refresh", 2);
+        return refusal;
     }
 
     /** The page of the current version takes precedence over a folder that is served in place. */
@@ -143,6 +149,12 @@ public final class PublicSite implements WebSite, AutoCloseable
     {
         final Matcher named = OF_VERSION.matcher(path);
         final boolean isCurrent = !named.matches() && !isFolderGiven;
+        if ((isCurrent || named.matches()) && !path.startsWith("/" + WELL_KNOWN) && versions.isUnknown())
+        {
+            // The project's folder may have a page that is not released, or that was rolled back.
+            out.apply(retryOf("The server is starting."));
+            return;
+        }
         final Optional<? extends Page> ofVersion = named.matches() ? versions.of(Keyword.of(named.group(1))) :
             isCurrent ? versions.of(versions.current()) : Optional.empty();
         final Page page = ofVersion.isPresent() ? ofVersion.get() :

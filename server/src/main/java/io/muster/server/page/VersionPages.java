@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -39,23 +40,33 @@ public final class VersionPages
     private final Path unpacked;
     private final Supplier<PublicFiles> versions;
     private final LongSupplier versionOfFolder;
+    private final BooleanSupplier wasReady;
     private final Map<Long, Optional<Page>> pages = new HashMap<>();
     private final Map<Long, Long> replacedNs = new HashMap<>();
 
     /**
      * @param versions        knows the versions that the master lists; null while the session node starts.
      * @param versionOfFolder returns the version whose page is served from the project's folder, or 0.
+     * @param wasReady        true once the nodes have been ready, so that the master has listed all versions.
      */
     public VersionPages(
         final Path masterDir,
         final Path unpacked,
         final Supplier<PublicFiles> versions,
-        final LongSupplier versionOfFolder)
+        final LongSupplier versionOfFolder,
+        final BooleanSupplier wasReady)
     {
         this.masterDir = masterDir;
         this.unpacked = unpacked;
         this.versions = versions;
         this.versionOfFolder = versionOfFolder;
+        this.wasReady = wasReady;
+    }
+
+    /** True while a server starts, and cannot know yet which page is current. */
+    boolean isUnknown()
+    {
+        return !wasReady.getAsBoolean() && (versions.get() == null || versions.get().current() == Keyword.NONE);
     }
 
     /** Returns the current version; 0 if there is none, or if the project's folder has its page. */

@@ -29,6 +29,7 @@ final class PageVisitor implements AutoCloseable
     final Path page;
     HttpResponse head;
     byte[] body;
+    volatile boolean wasReady = true;
 
     private final PublicSite site;
 
@@ -42,7 +43,7 @@ final class PageVisitor implements AutoCloseable
     {
         page = Files.createDirectories(folder.resolve("page"));
         site = new PublicSite(Settings.of(null, Map.of()), Optional.of(page),
-            new VersionPages(folder, folder.resolve("unpacked"), () -> versionsOrNull, () -> 0),
+            new VersionPages(folder, folder.resolve("unpacked"), () -> versionsOrNull, () -> 0, () -> wasReady),
             folder.resolve("copies"), () -> null, 0);
     }
 

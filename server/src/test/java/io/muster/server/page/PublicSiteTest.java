@@ -101,6 +101,17 @@ class PublicSiteTest
     }
 
     @Test
+    void shouldSendNoPageBeforeItKnowsTheCurrentVersion()
+    {
+        visitor.wasReady = false;
+
+        assertEquals("200 proof", visitor.get("/.well-known/proof"));
+        assertEquals("503 The server is starting.\n", visitor.get("/versions/0123456789ab/"));
+        assertEquals("503 The server is starting.\n", visitor.get("/"));
+        assertEquals("2", visitor.header("Refresh"));
+    }
+
+    @Test
     void shouldRedirectToTheIndexOfADirectoryOnTheSameHost()
     {
         assertTrue(visitor.get("//sub?x=1").startsWith("302"));
