@@ -7,6 +7,7 @@ import io.muster.operations.report.FillingTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A condition that needs the attention of an operator.
@@ -23,6 +24,8 @@ record ClusterAlert(String name, String target, boolean isCritical, String text,
     /** Counts only if session.keyConnections keeps more than its default from newcomers. */
     private static final double FULL_FOR_NEWCOMERS = 0.95;
     private static final long CRASH_SHOWN_MS = 15 * 60_000;
+    private static final Map<String, String> LIMITS =
+        Map.of("session", "session.connectionsMax", "game", "game.instancesMax", "match", "match.ticketsMax");
 
     ClusterAlert(
         final AlertKind kind, final String target, final boolean isCritical, final String text, final String advice)
@@ -107,7 +110,7 @@ record ClusterAlert(String name, String target, boolean isCritical, String text,
             process.status().has("newcomers_limit") && load > FULL_FOR_NEWCOMERS * process.number("newcomers_limit"))
         {
             alerts.add(new ClusterAlert(AlertKind.FULL, name, false, name + " is more than 85 % full",
-                "Add a node, or raise its limit."));
+                "Raise " + LIMITS.getOrDefault(process.kind(), "its limit") + ", or add a node."));
         }
         if (process.number("capture_suspended") > 0)
         {
