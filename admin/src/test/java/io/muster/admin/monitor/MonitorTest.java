@@ -186,6 +186,15 @@ class MonitorTest
     }
 
     @Test
+    void shouldWarnOfANodeWhoseFreeConnectionsAreKeptForPlayersWithKeys()
+    {
+        final ProcessReading node = node("session-2", true, Map.of("newcomers_limit", 40));
+        ((ObjectNode)node.row()).put("capacity", 100).put("load", 39);
+
+        assertEquals(List.of("session-2 is more than 85 % full"), alerts(atLevel(5, node)));
+    }
+
+    @Test
     void shouldRaiseTheAlertsOfTheStore()
     {
         assertEquals(List.of("The store is away", "The database of accounts is away",
