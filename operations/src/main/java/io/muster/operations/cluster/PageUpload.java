@@ -90,7 +90,7 @@ public final class PageUpload
             for (int requests = 1; lacking().findAny().isPresent(); requests++)
             {
                 progress.update(() -> "sending the page, " + (sentBytes >> 20) + " of " +
-                    -(-sentBytes - lackingBytes() >> 20) + " MiB");
+                    -(-sentBytes - lackingBytes() >> 20) + " MiB; files left: " + lacking().count());
                 send(lacking().limit(REQUEST_PARTS).toArray());
                 if (requests % REQUESTS_PER_QUERY == 0)
                 {

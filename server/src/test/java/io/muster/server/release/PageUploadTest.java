@@ -36,6 +36,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,6 +143,17 @@ class PageUploadTest
             assertTrue(PagePart.encode(parts).length <= 1 << 20);
             return master.store(parts);
         }));
+    }
+
+    @Test
+    void shouldShowTheProgressInFilesToo()
+    {
+        final Writer shown = new StringWriter();
+
+        PageUpload.send(
+            master::store, build(), project.pageFiles().orElseThrow(), new ProgressLine(new PrintWriter(shown)));
+
+        assertTrue(shown.toString().contains("0 of 4 MiB; files left: 2"), shown::toString);
     }
 
     @Test
