@@ -64,12 +64,16 @@ final class IncarnationScheduler
         isIdInUse = false;
     }
 
-    /** Handles a refusal before {@link #onEnded}. */
-    void onRefused(final long nowNs, final LinkRefusedDecoder refusal)
+    /**
+     * Handles a refusal before {@link #onEnded}.
+     *
+     * @param isStarved true while the time of the log passes more slowly than the time of this node.
+     */
+    void onRefused(final long nowNs, final LinkRefusedDecoder refusal, final boolean isStarved)
     {
         if (refusal.code() == RefusalCode.NODE_ID_IN_USE)
         {
-            onIdInUse(nowNs, refusal);
+            onIdInUse(nowNs, refusal, isStarved);
         }
         else if (refusal.code() == RefusalCode.BUILD_TOO_OLD)
         {
@@ -85,11 +89,11 @@ final class IncarnationScheduler
 
     /**
      * The other process may have crashed just before. It runs if the master has received a batch of it since our first
-     * attempt.
+     * attempt. A starved server counts only a part of the silence, so attempts count from the end of the starvation.
      */
-    private void onIdInUse(final long nowNs, final LinkRefusedDecoder refusal)
+    private void onIdInUse(final long nowNs, final LinkRefusedDecoder refusal, final boolean isStarved)
     {
-        if (!isIdInUse)
+        if (!isIdInUse || isStarved)
         {
             isIdInUse = true;
             idInUseNs = nowNs;

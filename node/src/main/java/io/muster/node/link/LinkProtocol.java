@@ -17,6 +17,7 @@ import io.muster.codecs.RulesChangedDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.node.metrics.CommandLatency;
+import io.muster.node.time.RunClock;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -214,7 +215,7 @@ public final class LinkProtocol
         linkRefused.wrapAndApplyHeader(buffer, offset, header);
         if (linkRefused.nodeId() == nodeId && linkRefused.incarnation() == incarnations.current())
         {
-            incarnations.onRefused(nowNs, linkRefused);
+            incarnations.onRefused(nowNs, linkRefused, RunClock.INSTANCE.isStarved());
             counters.waitsForFinalize.setRelease(isKindUnknown(linkRefused) ? 1 : 0);
             end(nowNs, linkRefused.code());
         }

@@ -27,10 +27,10 @@ class IncarnationSchedulerTest
     {
         assertEquals(START_MS, incarnations.begin());
 
-        incarnations.onRefused(0, refusal(RefusalCode.INCARNATION_STALE, START_MS + 700, 0));
+        incarnations.onRefused(0, refusal(RefusalCode.INCARNATION_STALE, START_MS + 700, 0), false);
         assertEquals(START_MS + 701, incarnations.begin());
 
-        incarnations.onRefused(0, refusal(RefusalCode.INCARNATION_STALE, Long.MAX_VALUE, 0));
+        incarnations.onRefused(0, refusal(RefusalCode.INCARNATION_STALE, Long.MAX_VALUE, 0), false);
         assertEquals(START_MS + 702, incarnations.begin(), "until the master has forgotten that one");
     }
 
@@ -58,10 +58,30 @@ class IncarnationSchedulerTest
             error.contains("10.0.0.9:4000"), error);
     }
 
+    @Test
+    void shouldNotMistakeTheSlowLogOfAStarvedServerForAnotherProcess()
+    {
+        for (int ms = 0; ms <= 10_000; ms += 100)
+        {
+            refuse(ms, ms / 10, true);
+            incarnations.checkAccepted();
+        }
+        refuse(12_000, 3_000);
+        incarnations.checkAccepted();
+
+        refuse(14_000, 400);
+        assertThrows(CodedException.class, incarnations::checkAccepted);
+    }
+
     private void refuse(final int nowMs, final int otherSilentMs)
     {
+        refuse(nowMs, otherSilentMs, false);
+    }
+
+    private void refuse(final int nowMs, final int otherSilentMs, final boolean isStarved)
+    {
         incarnations.onRefused(TimeUnit.MILLISECONDS.toNanos(nowMs),
-            refusal(RefusalCode.NODE_ID_IN_USE, OTHER_START_MS, otherSilentMs));
+            refusal(RefusalCode.NODE_ID_IN_USE, OTHER_START_MS, otherSilentMs), isStarved);
     }
 
     private static LinkRefusedDecoder refusal(final RefusalCode code, final long incarnation, final int silentMs)
