@@ -9,10 +9,11 @@ import java.util.function.Supplier;
 /** The limits of a server's budget, and the places of its files. */
 public final class BudgetSettings
 {
+    /** The budget acts this much above a floor, so that no writer reaches its floor between two checks. */
+    static final long MARGIN_BYTES = 32L << 20;
+
     /** A backup leaves this much free, and so do captures and deployments by default. */
     private static final long FLOOR_BYTES = 256L << 20;
-    /** The budget acts this much above a floor, so that no writer reaches its floor between two checks. */
-    private static final long MARGIN_BYTES = 32L << 20;
 
     final Path data;
     final Path events;

@@ -147,7 +147,14 @@ final class VolumeBudget
      */
     int dropOlder(final long neededBytes, final boolean withBackups)
     {
-        final long shortBytes = neededBytes - roomBytes();
+        final int count = free(neededBytes - roomBytes(), withBackups);
+        // A backup also fits without the margin, which must not be the reason why backups stop.
+        return count > 0 ? count :
+            free(neededBytes - roomBytes(settings.reserveBytes - BudgetSettings.MARGIN_BYTES), withBackups);
+    }
+
+    private int free(final long shortBytes, final boolean withBackups)
+    {
         if (shortBytes <= 0)
         {
             return 0;

@@ -112,10 +112,21 @@ class DiskBudgetTest
     }
 
     @Test
-    void shouldDropNoBackupIfTheNextStillDoesNotFit() throws Exception
+    void shouldDropBackupsIfTheNextFitsOnlyWithoutTheMargin() throws Exception
     {
         addBackups(3);
         file(data.resolve("store/store.db"), 420);
+
+        assertNull(open().makeRoomForBackup());
+
+        assertEquals(List.of(3), backupDays());
+    }
+
+    @Test
+    void shouldDropNoBackupIfTheNextStillDoesNotFit() throws Exception
+    {
+        addBackups(3);
+        file(data.resolve("store/store.db"), 450);
         final DiskBudget budget = open();
 
         budget.makeRoomForBackup();
@@ -131,7 +142,7 @@ class DiskBudgetTest
         final Path shared = backup(1).resolve("payload");
         Files.delete(backup(2).resolve("payload"));
         Files.createLink(nameOf(2).resolve("payload"), shared);
-        file(data.resolve("store/store.db"), 420);
+        file(data.resolve("store/store.db"), 450);
 
         open().makeRoomForBackup();
 
