@@ -37,6 +37,7 @@ final class RecordForm
     private final Map<String, Method> accessors = new LinkedHashMap<>();
     private final Constructor<?> constructor;
     private final Method initial;
+    private final Optional<Constructor<?>> kotlinDefaults;
 
     RecordForm(final Class<?> record)
     {
@@ -54,6 +55,7 @@ final class RecordForm
         constructor = Reflection.constructorOf(
             record, types.values().stream().map(ConfigTypes::rawOf).toArray(Class<?>[]::new));
         initial = staticMethodOf(record, "initial");
+        kotlinDefaults = KotlinForms.defaultsOf(record);
         upgrade = staticMethodOf(record, "upgrade", int.class, Map.class);
     }
 
@@ -96,7 +98,8 @@ final class RecordForm
     /** Returns the defaults that the record gives itself, by name. */
     Map<String, Object> initial()
     {
-        return initial == null ? Map.of() : valuesOf(Reflection.call(() -> initial.invoke(null)));
+        return initial != null ? valuesOf(Reflection.call(() -> initial.invoke(null))) :
+            kotlinDefaults.map(KotlinForms::create).map(this::valuesOf).orElse(Map.of());
     }
 
     /** @throws IllegalArgumentException if the constructor rejects the values with such an exception. */

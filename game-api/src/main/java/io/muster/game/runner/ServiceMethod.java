@@ -46,7 +46,8 @@ public record ServiceMethod(String label, String trigger, String name, Map<Strin
     static ServiceMethod of(final String service, final Method method, final List<String> names)
     {
         final String label = service + "." + method.getName();
-        final Type[] types = method.getGenericParameterTypes();
+        final Type[] types =
+            Stream.of(method.getGenericParameterTypes()).map(KotlinForms::withoutWildcards).toArray(Type[]::new);
         checkName(label);
         require(types.length > 0 && types[0] == Call.class, label, "must have a Call as its first parameter");
         require(annotationsOf(method) == 1, label, "must have only one of @Callable, @On and @Job");

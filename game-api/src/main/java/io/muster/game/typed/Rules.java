@@ -12,7 +12,7 @@ import java.lang.annotation.Target;
  * {@code tradableAssets} supply the other ones. The type lists the {@link io.muster.game.Config} records in the game
  * and in its package, and those that a static method {@code configs} returns.
  */
-@Retention(RetentionPolicy.SOURCE)
+@Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)
 public @interface Rules
 {

@@ -5,6 +5,7 @@ import io.muster.game.Config;
 import io.muster.game.Formerly;
 import io.muster.game.Saved;
 import io.muster.game.runner.Editions;
+import io.muster.game.runner.KotlinForms;
 import io.muster.game.runner.Names;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.service.Callable;
@@ -109,7 +110,9 @@ final class BundleClasses extends ClassLoader
         shapes.hasReadOnlyCollections |= file.contains(READ_ONLY) && file.contains("io/muster/game/") &&
             !name.startsWith(Formerly.class.getPackageName() + ".");
         final Matcher types = GAME_TYPES.matcher(file);
-        if (types.find() && loadClass(name).getSuperclass() == TypedGameType.class)
+        // The pattern is slow, and most classes are those of libraries.
+        if (file.contains("record 3 state - ") && types.find() &&
+            loadClass(name).getSuperclass() == TypedGameType.class)
         {
             final Type game = ((ParameterizedType)loadClass(name).getGenericSuperclass()).getActualTypeArguments()[0];
             shapes.games.put(((Class<?>)game).getSimpleName(), new String(file.getBytes(ISO_8859_1), types.end(2),
@@ -163,7 +166,8 @@ final class BundleClasses extends ClassLoader
         if (callable != null)
         {
             final List<ShapePart> parts = IntStream.range(1, parameters.length).mapToObj((i) -> partOf(parameters[i],
-                parameterNames.get(i - 1), shapeOf(parameters[i].getParameterizedType(), true))).toList();
+                parameterNames.get(i - 1),
+                shapeOf(KotlinForms.withoutWildcards(parameters[i].getParameterizedType()), true))).toList();
             shapes.declared.add(new Declared(
                 callable.value() == Callable.Callers.PLAYERS ? Sort.PLAYER_METHOD : Sort.BACKEND_METHOD, labels, 0,
                 shapes.edition, ValueShape.of(ValueShape.RECORD, parts), shapeOf(method.getGenericReturnType(), true)));
@@ -216,7 +220,8 @@ final class BundleClasses extends ClassLoader
             shapeOf(it.getGenericType(), isWhole || it.isAnnotationPresent(Config.Public.class))))
             .filter((it) -> it.shape() != null).toList();
         enclosing.remove(record);
-        final boolean hasDefaults = Stream.of(record.getDeclaredMethods()).anyMatch((it) ->
+        final boolean hasDefaults = KotlinForms.defaultsOf(record).isPresent() ||
+            Stream.of(record.getDeclaredMethods()).anyMatch((it) ->
             it.getName().equals("initial") && it.getParameterCount() == 0 && Modifier.isStatic(it.getModifiers()));
         return !isWhole && parts.isEmpty() ? null :
             new ValueShape(ValueShape.RECORD, record.getName(), parts, null, null, false, hasDefaults);

@@ -59,13 +59,17 @@ record AnnotationUses(ProjectSources project, ValueUses uses, Findings findings)
             " not see it; declare that class outside the method")));
     }
 
-    /** Leaves out the copies that the compiler puts on the accessor and the constructor of a record. */
+    /** Leaves out the copies that a compiler puts on the accessor and the constructor of a record or a property. */
     private Stream<Element> declaredWith(final Class<? extends Annotation> annotation)
     {
         return project.with(annotation).stream().filter((it) ->
         {
             final Element outer = it.getEnclosingElement();
-            return ValueUses.membersOf(outer.getKind() == ElementKind.CONSTRUCTOR ? outer.getEnclosingElement() : outer)
+            final boolean isCopy =
+                outer.getSimpleName().contentEquals("copy") && FieldAccess.isKotlin(outer.getEnclosingElement());
+            final Element type =
+                isCopy || outer.getKind() == ElementKind.CONSTRUCTOR ? outer.getEnclosingElement() : outer;
+            return (FieldAccess.isKotlin(type) ? ObjectCodecs.fieldsOf((TypeElement)type) : ValueUses.membersOf(type))
                 .stream().noneMatch((field) -> field != it && field.getSimpleName().equals(it.getSimpleName()) &&
                 it.getAnnotation(annotation).equals(field.getAnnotation(annotation)));
         });

@@ -56,7 +56,7 @@ final class Codecs
     {
         final Site site = new Site(variable, use, true);
         sites.add(site);
-        final Codec codec = of(variable.asType(), site);
+        final Codec codec = of(FieldAccess.typeOf(variable, environment.getTypeUtils()), site);
         final String text = codec.text().replaceFirst("^(optional )+", "");
         site.require(variable.getAnnotation(Range.class) == null || text.matches("(int|float) .*"),
             "@Range is for a byte, a short, an int or a float");

@@ -152,7 +152,8 @@ final class ObjectCodecs
                 continue;
             }
 
-            final String value = "v." + field.getSimpleName() + (isRecord ? "()" : "");
+            final FieldAccess access = FieldAccess.of(field);
+            final String value = "v." + access.read();
             final boolean isHidden = source.format == 2 && field.getAnnotation(SeenBy.class) != null;
             final boolean isFinal = !isRecord && field.getModifiers().contains(Modifier.FINAL);
             final boolean isKept = isFinal || !isRecord && codec.shape().is(Shape.ENTITIES);
@@ -161,7 +162,8 @@ final class ObjectCodecs
             final String present = isSecret(field) && !field.asType().getKind().isPrimitive() ?
                 "if (" + value + " != null) " : "";
             writes.add((isHidden ? "s[at + " + offset++ + "] = 1; " : "") + present + codec.write(value, offset));
-            reads.add((isRecord || isFinal ? "" : value + " = ") + codec.read(isKept ? value : codec.zero(), offset));
+            final String read = codec.read(isKept ? value : codec.zero(), offset);
+            reads.add(isRecord || isFinal || !source.isRead(site) ? read : "v." + access.write(read));
             offset += codec.slots();
         }
 
@@ -189,7 +191,11 @@ final class ObjectCodecs
             {
                 site.require(!field.getModifiers().contains(Modifier.FINAL) || codec.isFilled() || !source.isRead(site),
                     field + " must not be final, so that an input or a past state can set it");
-                codecs.requireVisible(field, field);
+                // A private secret has no slots, also in Kotlin.
+                final FieldAccess access = FieldAccess.of(field);
+                codecs.requireVisible(isSecret(field) ? field : access.getter(), field);
+                site.require(access.canWrite() || !source.isRead(site),
+                    field + " needs a public setter, so that an input or a past state can set it");
             }
 
             return codec;

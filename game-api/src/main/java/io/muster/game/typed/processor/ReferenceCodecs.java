@@ -40,7 +40,7 @@ final class ReferenceCodecs
             "@IdIn is for the state, which needs a field " + mark.value() + " with Entities of " + type);
         codecs.source.requireFormat2(site, "a reference to an entity");
         root = root != null ? root : codecs.source.constant("ThreadLocal<" + state + ">", "new ThreadLocal<>()");
-        final String entities = root + ".get()." + found.get(0).getSimpleName();
+        final String entities = root + ".get()." + FieldAccess.of(found.get(0)).read();
         return codecs.source.add(site, type, Shape.OPTIONAL + " int 0 " + Integer.MAX_VALUE,
             "LargeFields.putReference(" + entities + ", v, s, at);",
             "return LargeFields.getReference(" + entities + ", " + type + ".class, s, at);");

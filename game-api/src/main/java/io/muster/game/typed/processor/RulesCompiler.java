@@ -38,6 +38,7 @@ public final class RulesCompiler extends AbstractProcessor
     private ServiceIndex services;
     private EditionFile edition;
     private boolean hasFailed;
+    private boolean isFirstRound = true;
 
     @Override
     public synchronized void init(final ProcessingEnvironment environment)
@@ -56,19 +57,27 @@ public final class RulesCompiler extends AbstractProcessor
     }
 
     @Override
+    public Set<String> getSupportedOptions()
+    {
+        return Set.of(CompiledClasses.OPTION);
+    }
+
+    @Override
     public SourceVersion getSupportedSourceVersion()
     {
         return SourceVersion.latestSupported();
     }
 
     @Override
-    public boolean process(final Set<? extends TypeElement> annotations, final RoundEnvironment round)
+    public boolean process(final Set<? extends TypeElement> annotations, final RoundEnvironment ofSources)
     {
-        round.getElementsAnnotatedWith(Input.class).stream()
-            .filter((method) -> method.getEnclosingElement().getAnnotation(Rules.class) == null)
-            .forEach((method) -> report(new Mistake(method, "@Input is for a method of a class with @Rules")));
         try
         {
+            final RoundEnvironment round = isFirstRound ? CompiledClasses.addTo(ofSources, processingEnv) : ofSources;
+            isFirstRound = false;
+            round.getElementsAnnotatedWith(Input.class).stream()
+                .filter((method) -> method.getEnclosingElement().getAnnotation(Rules.class) == null)
+                .forEach((method) -> report(new Mistake(method, "@Input is for a method of a class with @Rules")));
             edition.add(round);
             services.add(round);
             final ProjectSources project = new ProjectSources(processingEnv, round, classesFile().lines());
@@ -187,6 +196,7 @@ public final class RulesCompiler extends AbstractProcessor
     private void report(final Mistake mistake)
     {
         hasFailed = true;
-        processingEnv.getMessager().printMessage(Diagnostic.Kind.ERROR, mistake.getMessage(), mistake.element);
+        processingEnv.getMessager().printMessage(
+            Diagnostic.Kind.ERROR, CompiledClasses.placeOf(mistake.element) + mistake.getMessage(), mistake.element);
     }
 }

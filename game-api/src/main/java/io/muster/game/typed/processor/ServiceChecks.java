@@ -28,6 +28,10 @@ record ServiceChecks(ProjectSources project, ValueUses uses, Findings findings)
         ElementFilter.typesIn(project.elements).stream()
             .filter((it) -> it.getKind() == ElementKind.RECORD && uses.has(it, Purpose.STORED))
             .forEach(this::checkStored);
+        project.elements.stream().filter((it) -> uses.isJson(it) || it.getAnnotation(Callable.class) != null)
+            .forEach((it) -> findings.unless(it.getAnnotationMirrors().stream()
+            .noneMatch((mark) -> mark.getAnnotationType().toString().equals("org.jetbrains.annotations.Nullable")) ||
+            CompiledClasses.placeOf(it).isEmpty(), it, Findings.nameOf(it) + " cannot be null; use an Optional"));
         if (!findings.hasEdition())
         {
             checkLongs();
@@ -53,6 +57,11 @@ record ServiceChecks(ProjectSources project, ValueUses uses, Findings findings)
     private void checkStored(final TypeElement record)
     {
         final Saved saved = record.getAnnotation(Saved.class);
+        final boolean hasOwn =
+            record.getEnclosedElements().stream().anyMatch((it) -> it.toString().equals("initial()"));
+        ElementFilter.typesIn(record.getEnclosedElements()).stream().filter(FieldAccess::isKotlin)
+            .flatMap((companion) -> companion.getEnclosedElements().stream()).forEach((it) -> findings.unless(
+            hasOwn || !it.toString().equals("initial()"), it, Findings.nameOf(it) + " needs @JvmStatic"));
         for (final ExecutableElement method : ElementFilter.methodsIn(record.getEnclosedElements()))
         {
             final boolean isStatic = method.getModifiers().contains(Modifier.STATIC);

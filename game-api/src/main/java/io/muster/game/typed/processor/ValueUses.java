@@ -21,6 +21,7 @@ import javax.lang.model.element.Modifier;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
+import javax.lang.model.type.WildcardType;
 import javax.lang.model.util.ElementFilter;
 
 /** The purposes for which a project uses each of its records, enums, fields, constants and parameters. */
@@ -83,6 +84,10 @@ final class ValueUses
     /** Returns a type, and the types of its keys and elements at any depth. The innermost element is last. */
     static Stream<TypeMirror> partsOf(final TypeMirror type)
     {
+        if (type instanceof WildcardType wildcard && wildcard.getExtendsBound() != null)
+        {
+            return partsOf(wildcard.getExtendsBound());
+        }
         return Stream.concat(Stream.of(type), type instanceof DeclaredType it ?
             it.getTypeArguments().stream().flatMap(ValueUses::partsOf) : Stream.empty());
     }
