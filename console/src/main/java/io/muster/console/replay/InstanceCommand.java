@@ -3,17 +3,21 @@ package io.muster.console.replay;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.ArgumentChecks;
+import io.muster.console.command.DebugOption;
+import io.muster.console.command.MusterCommand;
 import io.muster.game.journal.JournalReplay;
 import io.muster.node.ExitCall;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
 import io.muster.node.text.JarList;
+import io.muster.node.time.DebuggerHold;
 import io.muster.replay.instance.InstanceList;
 import io.muster.replay.instance.InstanceReplay;
 import io.muster.replay.instance.MoveList;
 import io.muster.replay.instance.ReplayTypes;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,7 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
@@ -36,16 +40,17 @@ import static io.muster.node.text.PlainJson.JSON;
     header = "Replay a game instance from its node's capture, and compare it with the live run.",
     description = {
         "Calls the game in this process with everything that it received live, and compares each output and each" +
-            " captured state. Without --instance it lists the instances. To stop at a breakpoint, use InstanceReplay" +
-            " in a test. If the game throws, its stack trace is printed. Exit status 1: the game behaved" +
-            " differently, 3: the capture cannot be used, or the game has a fatal fault."
+            " captured state. Without --instance it lists the instances. With --debug it waits for a debugger:" +
+            " at the start, or before --from-tick. If the game throws, its stack trace is printed. Exit status 1: the" +
+            " game behaved differently, 3: the capture cannot be used, or the game has a fatal fault."
     },
     footer = {
         "  ./muster replay instance data/game-1",
         "  ./muster replay instance data/game-1 --instance 42 --to-tick 600",
-        "  ./muster replay instance data/game-1 --instance 42 --moves --games my-game.jar"
+        "  ./muster replay instance data/game-1 --instance 42 --moves --games my-game.jar",
+        "  ./muster replay instance data/game-1 --instance 42 --from-tick 600 --debug"
     })
-public final class InstanceCommand implements Callable<Integer>
+public final class InstanceCommand implements MusterCommand
 {
     /** The heap that the report gets after an OutOfMemoryError. */
     private static final int RESERVE_BYTES = 4 << 20;
@@ -93,6 +98,15 @@ public final class InstanceCommand implements Callable<Integer>
     @Option(names = "--json", description = "print an object instead of lines")
     private boolean isJson;
 
+    @Mixin
+    private DebugOption debug;
+
+    @Override
+    public Optional<List<String>> ownJvm()
+    {
+        return instanceId == null ? Optional.empty() : debug.flags(fromTick <= 0);
+    }
+
     @Override
     public Integer call()
     {
@@ -102,7 +116,7 @@ public final class InstanceCommand implements Callable<Integer>
         if (instanceId == null)
         {
             ArgumentChecks.warnOfIgnored(spec.commandLine(), "without --instance", "--to-tick", "--also", "--writes",
-                "--moves", "--from-tick");
+                "--moves", "--from-tick", "--debug");
             return list();
         }
         if (toTick != null && fromTick > Math.max(0, toTick))
@@ -125,7 +139,16 @@ public final class InstanceCommand implements Callable<Integer>
                 fromTick, isJson ? (line) -> movesJson.add(line.toJson()) : spec.commandLine().getOut()::println);
             replay.listing(moves);
         }
+        if (debug.isGiven() && fromTick > 0)
+        {
+            replay.beforeFromTick((tick) -> debug.awaitDebugger(spec.commandLine().getErr(), "before tick " + tick));
+        }
         run(replay.fromTick(fromTick).toTick(toTick == null ? Long.MAX_VALUE : toTick));
+        if (debug.isGiven() && replay.rerun().tick() < fromTick)
+        {
+            spec.commandLine().getErr().println("muster: " + ErrorCode.VALUE_IGNORED.code() +
+                " the replay has ended before --from-tick, so it has not waited for a debugger");
+        }
         if (isJson)
         {
             spec.commandLine().getOut().println(json(replay));
@@ -149,7 +172,15 @@ public final class InstanceCommand implements Callable<Integer>
         Runtime.getRuntime().addShutdownHook(hook);
         try
         {
-            replay.onGameThread(() -> runNamingFaults(replay));
+            if (DebuggerHold.isPossible())
+            {
+                // A game thread would take a breakpoint for an endless step.
+                runNamingFaults(replay);
+            }
+            else
+            {
+                replay.onGameThread(() -> runNamingFaults(replay));
+            }
         }
         finally
         {

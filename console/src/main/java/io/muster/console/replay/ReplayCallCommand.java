@@ -1,6 +1,8 @@
 package io.muster.console.replay;
 
 import io.muster.codecs.Keyword;
+import io.muster.console.command.DebugOption;
+import io.muster.console.command.MusterCommand;
 import io.muster.game.call.ServiceTools;
 import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
@@ -10,9 +12,11 @@ import io.muster.game.runner.GameLog;
 import io.muster.game.runner.GameLogs;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
+import io.muster.node.time.DebuggerHold;
 import io.muster.replay.call.CallReplay;
 import io.muster.replay.text.ValueText;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,22 +26,23 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /** The command {@code replay call}. */
 @Command(
     name = "call",
     header = "Run a call of a service again, from its game node's capture.",
     description = "Prints what the call has read and done, and compares that with the live call. The ledger and" +
-        " `muster crashes` have the ids. To stop at a breakpoint, use CallReplay in a test.",
+        " `muster crashes` have the ids. With --debug it waits for a debugger.",
     exitCodeList = {"0:the same as the live call", "1:another result", "2:no capture has the call"},
     footer = {
         "  ./muster replay call 5120498237561034 data/game-1 data/game-2",
         "  ./muster replay call 5120498237561034 data/game-1 --games my-game.jar"
     })
-public final class ReplayCallCommand implements Callable<Integer>
+public final class ReplayCallCommand implements MusterCommand
 {
     @Spec
     private CommandSpec spec;
@@ -50,6 +55,15 @@ public final class ReplayCallCommand implements Callable<Integer>
 
     @Option(names = "--games", paramLabel = "JAR", description = "a jar to run, instead of the version of the call")
     private Path jar;
+
+    @Mixin
+    private DebugOption debug;
+
+    @Override
+    public Optional<List<String>> ownJvm()
+    {
+        return debug.flags(true);
+    }
 
     @Override
     public Integer call()
@@ -80,10 +94,11 @@ public final class ReplayCallCommand implements Callable<Integer>
         return 1;
     }
 
-    /** The threads of a game node stop an endless method here too. */
+    /** The threads of a game node stop an endless method here too. They would also stop one at a breakpoint. */
     private CallResult run(final CallReplay replay)
     {
-        final ExecutorService threads = ServiceTools.newThreads();
+        final ExecutorService threads =
+            DebuggerHold.isPossible() ? Executors.newSingleThreadExecutor() : ServiceTools.newThreads();
         try (JarVersion version = JarVersion.of(new GameJar(jar == null ? replay.bundle() : jar).types().get(0)))
         {
             final GameLog log = (isWarning, line) -> line.lines().forEach((it) -> print("  log " + it));

@@ -3,6 +3,7 @@ package io.muster.game.guard;
 import com.sun.management.ThreadMXBean;
 import io.muster.game.Player;
 import io.muster.game.runner.Editions;
+import io.muster.node.time.DebuggerHold;
 import io.muster.node.time.RunClock;
 
 import java.io.UncheckedIOException;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * A check only counts down. Now and then it reads the clock and the thread's allocated bytes: at each check while those
  * rise quickly, and otherwise at every {@value #STRIDE_MAX}th. Nothing is allocated until a step is long.
  */
-public final class GameThread extends Thread
+public final class GameThread extends Thread implements DebuggerHold.Exempt
 {
     private static final long LARGE_BYTES = HeapRoom.LARGE_BYTES;
     private static final int FIRST_STRIDE = 8;

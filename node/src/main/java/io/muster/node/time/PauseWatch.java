@@ -32,6 +32,8 @@ public final class PauseWatch
     private final NanoClock system;
     private final LongPredicate isAgentStarved;
     private final Consumer<String> log;
+    /** Null unless the JVM accepts a debugger. */
+    private DebuggerHold debugger;
     private long beatNs;
     private long windowBeginNs;
     private long lateNs;
@@ -57,7 +59,7 @@ public final class PauseWatch
     public static void start(final Consumer<String> log)
     {
         final PauseWatch watch = new PauseWatch(RunClock.INSTANCE, SystemNanoClock.INSTANCE, AGENTS::isAnyStarved, log);
-        final Thread thread = new Thread(watch::run, "pause-watch");
+        final Thread thread = new Thread(watch.with(DebuggerHold.ofThisProcess())::run, "pause-watch");
         thread.setDaemon(true);
         RunClock.INSTANCE.extend();
         thread.start();
@@ -70,6 +72,12 @@ public final class PauseWatch
         {
             AGENTS.addCurrentThread();
         }
+    }
+
+    PauseWatch with(final DebuggerHold hold)
+    {
+        debugger = hold;
+        return this;
     }
 
     private void run()
@@ -90,10 +98,15 @@ public final class PauseWatch
 
     void beat()
     {
-        clock.extend();
         final long nowNs = system.nanoTime();
         final long delayNs = Math.max(0, nowNs - beatNs - BEAT_NS);
         beatNs = nowNs;
+        if (debugger != null && debugger.onBeat(delayNs))
+        {
+            clock.hold();
+            return;
+        }
+        clock.extend();
         lateNs += delayNs;
         if (nowNs - windowBeginNs >= WINDOW_NS)
         {

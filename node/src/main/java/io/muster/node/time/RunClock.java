@@ -4,6 +4,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The clock of all timeouts, leases and ticks of a node, those of Aeron included. It is the monotonic clock of the
@@ -31,6 +32,7 @@ public final class RunClock implements NanoClock
     private volatile long limitNs;
     private volatile boolean skipsPauses;
     private volatile boolean isStarved;
+    private volatile boolean isHeld;
 
     RunClock(final NanoClock system)
     {
@@ -51,7 +53,17 @@ public final class RunClock implements NanoClock
         final long knownPausedNs = pausedNs;
         final long nowNs = system.nanoTime() - knownPausedNs;
 
-        return nowNs - knownLimitNs > 0 ? knownLimitNs : nowNs;
+        return nowNs - knownLimitNs > 0 ? atLimit(knownLimitNs) : nowNs;
+    }
+
+    /** While a debugger holds one thread, the others wait here. Else they would use up rates that no time refills. */
+    private long atLimit(final long knownLimitNs)
+    {
+        while (isHeld && !(Thread.currentThread() instanceof DebuggerHold.Exempt))
+        {
+            LockSupport.parkNanos(PauseWatch.BEAT_NS);
+        }
+        return knownLimitNs;
     }
 
     /** True if this process is a lone server, whose clock leaves out pauses. */
@@ -99,6 +111,13 @@ public final class RunClock implements NanoClock
         }
         limitNs = systemNs - pausedNs + LEAD_NS;
         skipsPauses = true;
+        isHeld = false;
+    }
+
+    /** Stops the clock at its limit, until the next call of {@link #extend}. */
+    void hold()
+    {
+        isHeld = true;
     }
 
     void setStarved(final boolean isNowStarved)

@@ -1,10 +1,12 @@
 package io.muster.node.time;
 
+import io.muster.node.Await;
 import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
@@ -45,6 +47,40 @@ class RunClockTest
         assertEquals(system.nanoTime(), clock.nanoTime() + clock.pausedNs());
         assertEquals(
             List.of("muster: the server did not run for 300 s; that time counts against no player and no game"), log);
+    }
+
+    @Test
+    void shouldStandStillAndHoldOtherThreadsWhileADebuggerHoldsOne() throws InterruptedException
+    {
+        final AtomicBoolean isSuspended = new AtomicBoolean();
+        watch.with(new DebuggerHold(isSuspended::get));
+        run(1);
+        isSuspended.set(true);
+        run(600);
+        final Thread other = new Thread(clock::nanoTime);
+        other.start();
+        Await.until(60, () -> "the thread waits", () -> other.getState() == Thread.State.TIMED_WAITING);
+        assertEquals(SECONDS.toNanos(600) - RunClock.LEAD_NS, clock.pausedNs());
+
+        isSuspended.set(false);
+        run(1);
+
+        other.join();
+        assertTrue(clock.nanoTime() > SECONDS.toNanos(1) + RunClock.LEAD_NS && clock.nanoTime() < SECONDS.toNanos(3));
+    }
+
+    @Test
+    void shouldCountNoTimeForTheStepsOfADebugger()
+    {
+        watch.with(new DebuggerHold(() -> false));
+        run(1);
+        stop(1_000);
+        for (int i = 0; i < 100; i++)
+        {
+            stop(100);
+        }
+
+        assertEquals(SECONDS.toNanos(11) - RunClock.LEAD_NS, clock.pausedNs());
     }
 
     @Test

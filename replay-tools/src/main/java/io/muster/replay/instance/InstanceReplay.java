@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
@@ -49,6 +50,8 @@ public final class InstanceReplay
     private long fromTick;
     private long toTick = Long.MAX_VALUE;
     private LongPredicate isEnd = (tick) -> false;
+    /** Null once it has been called. */
+    private LongConsumer pause;
     private MoveList moves;
     /** Null unless the caller has already found the parts. */
     private List<JournalPart> knownParts;
@@ -104,6 +107,13 @@ public final class InstanceReplay
     public InstanceReplay fromTick(final long tick)
     {
         fromTick = tick;
+        return this;
+    }
+
+    /** Sets an action that runs once, before the first step from the tick of {@link #fromTick} on. It gets the tick. */
+    public InstanceReplay beforeFromTick(final LongConsumer action)
+    {
+        pause = action;
         return this;
     }
 
@@ -292,6 +302,11 @@ public final class InstanceReplay
         if (isSkipped(reader))
         {
             return true;
+        }
+        if (pause != null && any.tick() >= fromTick)
+        {
+            pause.accept(any.tick());
+            pause = null;
         }
         try
         {
