@@ -1,5 +1,6 @@
 package io.muster.console;
 
+import io.muster.console.command.CommandGroup;
 import io.muster.console.command.CommandRegistry;
 import io.muster.console.command.ForegroundProcess;
 import io.muster.console.command.MusterCommand;
@@ -119,11 +120,19 @@ public final class Muster implements Runnable
             return helped;
         }
         final List<CommandLine> commands = parsed.asCommandLineList();
-
-        final Optional<List<String>> flags = isOwnJvm ? Optional.empty() : commands.stream()
-            .flatMap((command) -> command.getCommand() instanceof MusterCommand found ?
-                found.ownJvm().stream() : Stream.empty())
-            .findFirst();
+        final Optional<List<String>> flags;
+        try
+        {
+            commands.stream().skip(1).limit(1).forEach((first) -> CommandGroup.requireSystem(first.getCommandName()));
+            flags = isOwnJvm ? Optional.empty() : commands.stream()
+                .flatMap((command) -> command.getCommand() instanceof MusterCommand found ?
+                    found.ownJvm().stream() : Stream.empty())
+                .reduce((ofParent, own) -> Stream.concat(ofParent.stream(), own.stream()).toList());
+        }
+        catch (final CodedException ex)
+        {
+            return fail(ex, commands.get(commands.size() - 1));
+        }
         if (flags.isEmpty())
         {
             return checkAndRun(parsed, commands.get(commands.size() - 1));

@@ -125,7 +125,10 @@ final class Architecture
             only("io.aeron..",
                 "node", "master", "session", "game", "match", "world", "benchmarks", "replay", "console.replay",
                 "failover"),
-            only("io.aeron.archive..", "master", "benchmarks", "replay", "failover"))
+            only("io.aeron.archive..", "master", "benchmarks", "replay", "failover"),
+            // Windows has no modes.
+            violations(noClasses().that().resideOutsideOfPackages("io.muster.node.platform", "io.muster.benchmarks..")
+                .should().dependOnClassesThat().haveNameMatching("java\\.nio\\.file\\.attribute\\.Posix.*")).stream())
             .flatMap((errors) -> errors).toList();
     }
 

@@ -4,6 +4,7 @@ import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.BuildVersion;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.FileModes;
 import io.muster.node.settings.Settings;
 import io.muster.operations.local.BackgroundCluster;
 import io.muster.operations.local.FileTrees;
@@ -17,7 +18,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Objects;
 
@@ -112,8 +112,7 @@ final class ServerDirectory implements AutoCloseable
         if (!Files.exists(plan.data()))
         {
             DurableFiles.createDirectories(plan.data().getParent());
-            DurableFiles.createDirectories(
-                plan.data(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            DurableFiles.createDirectories(plan.data(), FileModes.attributes(plan.data(), FileModes.PRIVATE_FOLDER));
         }
         if (hasNewDefaults(plan) && !Files.exists(defaultsMark(plan)))
         {

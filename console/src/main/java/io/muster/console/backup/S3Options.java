@@ -3,6 +3,7 @@ package io.muster.console.backup;
 import io.muster.console.command.ArgumentChecks;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.FileModes;
 import io.muster.operations.local.FileTrees;
 import io.muster.replay.backup.RemoteBackups;
 import io.muster.replay.backup.S3Location;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.function.Function;
 
 /** The options of all commands that reach backups in a bucket. */
@@ -79,7 +79,7 @@ final class S3Options
                 FileTrees.delete(scratch);
                 Files.createDirectories(scratch.toAbsolutePath().getParent());
                 return backups.download(location.backup(), Files.createDirectory(
-                    scratch, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))));
+                    scratch, FileModes.attributes(scratch, FileModes.PRIVATE_FOLDER)));
             }));
         }
         finally

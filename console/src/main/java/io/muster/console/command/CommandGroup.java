@@ -1,5 +1,7 @@
 package io.muster.console.command;
 
+import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.Platform;
 import picocli.CommandLine.Help;
 
 import java.util.Comparator;
@@ -11,7 +13,7 @@ import java.util.stream.Stream;
 /** A section of {@code ./muster --help}: the commands that one kind of user needs, in the order of their use. */
 public enum CommandGroup
 {
-    AUTHORS("Make a game", "new dev generate bots crashes replay log"),
+    AUTHORS("Make a game", "new dev generate bots crashes replay log update"),
     RELEASES("Release a game", "deploy versions rollback config"),
     TRIALS("Try Muster on this machine", "demo up down realm cache-classes"),
     PROCESSES("Run a server, or a process of a cluster", "serve node admin host leave"),
@@ -25,6 +27,10 @@ public enum CommandGroup
     /** Also has each command that no group names, such as that of a further module. */
     OTHER("Other commands", "completion help");
 
+    /** These send signals, or keep the data of a production server. */
+    private static final List<String> NOT_FOR_WINDOWS =
+        List.of("demo up down cache-classes serve node admin host leave backup restore bench drill record".split(" "));
+
     private final String heading;
     private final List<String> commands;
 
@@ -37,6 +43,15 @@ public enum CommandGroup
     public static CommandGroup of(final String command)
     {
         return Stream.of(values()).filter((group) -> group.commands.contains(command)).findFirst().orElse(OTHER);
+    }
+
+    /** @throws io.muster.node.error.CodedException LINUX_NEEDED. */
+    public static void requireSystem(final String command)
+    {
+        if (Platform.IS_WINDOWS && NOT_FOR_WINDOWS.contains(command))
+        {
+            throw ErrorCode.LINUX_NEEDED.exception("muster " + command + " needs Linux");
+        }
     }
 
     /** Returns the commands of the main command by groups. The archive lacks some, so a group may be missing. */

@@ -1,6 +1,7 @@
 package io.muster.console.command;
 
 import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.Platform;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +39,7 @@ public final class ForegroundProcess
 
     private static void stop(final Process process)
     {
-        process.destroy();
+        Platform.askToStop(process);
         try
         {
             if (!process.waitFor(STOP_S, TimeUnit.SECONDS))

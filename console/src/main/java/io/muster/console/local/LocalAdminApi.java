@@ -8,6 +8,7 @@ import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
+import io.muster.node.platform.Platform;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.AccessToken;
 import io.muster.operations.cluster.AdminClient;
@@ -18,7 +19,6 @@ import io.muster.operations.local.HostsFile;
 import io.muster.operations.local.PortBlock;
 import io.muster.operations.local.ProcessKind;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +95,7 @@ public final class LocalAdminApi
             // Only a supervisor writes the hosts file.
             final List<String> line = Stream.concat(command.stream(), Stream.of("--set", "admin.hostsFile=")).toList();
             final ProcessHandle process = new ProcessBuilder(line)
-                .redirectInput(new File("/dev/null"))
+                .redirectInput(Platform.NO_INPUT)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(logs.resolve("admin.log").toFile()))
                 .start().toHandle();

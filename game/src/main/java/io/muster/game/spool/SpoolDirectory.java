@@ -2,6 +2,7 @@ package io.muster.game.spool;
 
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.FileModes;
 import org.agrona.CloseHelper;
 
 import java.io.EOFException;
@@ -11,8 +12,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -79,8 +78,7 @@ public final class SpoolDirectory implements SpoolDisk
     {
         if (!Files.isDirectory(directory))
         {
-            DurableFiles.createDirectories(directory, !isPosix() ? new FileAttribute<?>[0] : new FileAttribute<?>[]
-                {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))});
+            DurableFiles.createDirectories(directory, FileModes.attributes(directory, FileModes.PRIVATE_FOLDER));
         }
     }
 
@@ -200,10 +198,5 @@ public final class SpoolDirectory implements SpoolDisk
     private Path fileOf(final long base)
     {
         return directory.resolve(String.format(Locale.ROOT, "%0" + DIGITS + "d", base) + SUFFIX);
-    }
-
-    private boolean isPosix()
-    {
-        return directory.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

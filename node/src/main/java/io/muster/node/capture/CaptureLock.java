@@ -3,16 +3,15 @@ package io.muster.node.capture;
 import io.muster.node.disk.FileIdentity;
 import io.muster.node.error.CodedException;
 import io.muster.node.machine.Preflight;
+import io.muster.node.platform.FileModes;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 
 import static io.muster.node.error.ErrorCode.DIRECTORY_IN_USE;
 import static io.muster.node.error.ErrorCode.DIRECTORY_UNWRITABLE;
@@ -64,16 +63,13 @@ final class CaptureLock implements AutoCloseable
     /** Allows only the owner to read the directory, since captures contain what players have written. */
     static void restrict(final Path dir) throws IOException
     {
-        if (dir.getFileSystem().supportedFileAttributeViews().contains("posix"))
+        try
         {
-            try
-            {
-                Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwx------"));
-            }
-            catch (final FileSystemException ignored)
-            {
-                // It belongs to another user, such as the volume of a container, who decides about its permissions.
-            }
+            FileModes.set(dir, FileModes.PRIVATE_FOLDER);
+        }
+        catch (final FileSystemException ignored)
+        {
+            // It belongs to another user, such as the volume of a container, who decides about its permissions.
         }
     }
 

@@ -1,5 +1,7 @@
 package io.muster.node.disk;
 
+import io.muster.node.platform.FileModes;
+
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;
@@ -12,7 +14,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
@@ -103,7 +104,7 @@ public final class BlockGzip
 
     private static Path createLike(final Path model, final Path file) throws IOException
     {
-        return Files.createFile(file, PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(model)));
+        return FileModes.createFile(file, FileModes.of(model));
     }
 
     /** Writes the content of a file to a path that does not exist, and syncs it. A failure may leave a part. */

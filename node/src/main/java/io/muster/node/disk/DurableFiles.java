@@ -1,5 +1,7 @@
 package io.muster.node.disk;
 
+import io.muster.node.platform.FileModes;
+
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,10 +13,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 import static java.nio.file.StandardOpenOption.APPEND;
@@ -34,8 +33,6 @@ public final class DurableFiles
 {
     /** The end of the name of a file while it is written. A kill leaves that file behind. */
     public static final String PARTIAL = ".partial";
-    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
-    private static final Set<PosixFilePermission> READ_BY_ALL = PosixFilePermissions.fromString("rw-r--r--");
 
     /** The content of a file. */
     public interface FileContent
@@ -78,7 +75,7 @@ public final class DurableFiles
         }
         else if (Files.isWritable(parentOf(file.toRealPath())))
         {
-            replace(file, isPosix(file) ? Files.getPosixFilePermissions(file) : null, content);
+            replace(file, FileModes.of(file), content);
         }
         else
         {
@@ -89,32 +86,26 @@ public final class DurableFiles
     /** Creates or replaces a file that only its owner can read, from the first byte on. */
     public static void writeSecret(final Path file, final String text) throws IOException
     {
-        replace(file, OWNER_ONLY, contentOf(text));
+        replace(file, FileModes.PRIVATE_FILE, contentOf(text));
     }
 
     /** Creates or replaces a file that all users can read, whatever the umask is. */
     public static void writePublic(final Path file, final String text) throws IOException
     {
-        replace(file, READ_BY_ALL, contentOf(text));
+        replace(file, "rw-r--r--", contentOf(text));
     }
 
-    /** @param permissions null for those of the umask. */
-    private static void replace(final Path file, final Set<PosixFilePermission> permissions, final FileContent content)
-        throws IOException
+    /** @param mode null for that of the umask. */
+    private static void replace(final Path file, final String mode, final FileContent content) throws IOException
     {
         final Path target = Files.exists(file) ? file.toRealPath() : file;
         final Path partial = target.resolveSibling(target.getFileName() + PARTIAL);
-        final boolean hasPermissions = permissions != null && isPosix(file);
         Files.deleteIfExists(partial);
-        Files.createFile(partial, hasPermissions ?
-            new FileAttribute<?>[]{PosixFilePermissions.asFileAttribute(OWNER_ONLY)} : new FileAttribute<?>[0]);
+        FileModes.createFile(partial, mode == null ? null : FileModes.PRIVATE_FILE);
         try
         {
             fill(Files.newOutputStream(partial, WRITE), content);
-            if (hasPermissions)
-            {
-                Files.setPosixFilePermissions(partial, permissions);
-            }
+            FileModes.set(partial, mode);
             force(partial);
             rename(partial, target);
         }
@@ -254,7 +245,7 @@ public final class DurableFiles
     {
         // A channel closes itself in an interrupted thread, and a thread that stops must still be able to save.
         final boolean wasInterrupted = Thread.interrupted();
-        try (FileChannel channel = FileChannel.open(path, isPosix(path) ? READ : WRITE))
+        try (FileChannel channel = FileChannel.open(path, FileModes.exist(path) ? READ : WRITE))
         {
             channel.force(true);
         }
@@ -278,10 +269,5 @@ public final class DurableFiles
     private static Path parentOf(final Path path)
     {
         return path.toAbsolutePath().getParent();
-    }
-
-    private static boolean isPosix(final Path path)
-    {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

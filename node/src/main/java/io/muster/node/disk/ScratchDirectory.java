@@ -1,5 +1,7 @@
 package io.muster.node.disk;
 
+import io.muster.node.platform.FileModes;
+import io.muster.node.platform.Platform;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
@@ -12,8 +14,6 @@ import java.nio.file.Path;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
-import static java.nio.file.attribute.PosixFilePermissions.asFileAttribute;
-import static java.nio.file.attribute.PosixFilePermissions.fromString;
 
 /**
  * A directory for the temporary files that live as long as their process, such as copies of jars and native libraries.
@@ -43,7 +43,11 @@ public final class ScratchDirectory implements AutoCloseable
         lock = FileChannel.open(path.resolve("new"), CREATE_NEW, WRITE);
         lock.lock();
         DurableFiles.rename(path.resolve("new"), path.resolve(LOCK));
-        path.resolve(LOCK).toFile().deleteOnExit();
+        if (Platform.DELETES_OPEN_FILES)
+        {
+            // Elsewhere files may outlast this process, and only the lock lets the next process delete them.
+            path.resolve(LOCK).toFile().deleteOnExit();
+        }
         try (DirectoryStream<Path> all = Files.newDirectoryStream(parent, PREFIX + "*"))
         {
             all.forEach(this::deleteIfAbandoned);
@@ -101,9 +105,8 @@ public final class ScratchDirectory implements AutoCloseable
             {
                 return present;
             }
-            return new ScratchDirectory(parent.getFileSystem().supportedFileAttributeViews().contains("posix") ?
-                DurableFiles.createDirectories(parent, asFileAttribute(fromString("rwx------"))) :
-                DurableFiles.createDirectories(parent));
+            return new ScratchDirectory(
+                DurableFiles.createDirectories(parent, FileModes.attributes(parent, FileModes.PRIVATE_FOLDER)));
         }
         catch (final IOException ex)
         {

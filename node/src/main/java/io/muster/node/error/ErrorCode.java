@@ -183,6 +183,8 @@ public enum ErrorCode
     PROJECT_EXISTS(209, ErrorCode.SYSTEM, "the directory for a new game is not empty", "choose another name"),
     JAVA_UNUSABLE(211, ErrorCode.SYSTEM, "there is no JDK 17 or later", "install one, or set JAVA_HOME"),
     BUILD_FAILED(212, ErrorCode.SYSTEM, "the build of Muster or of a game project has failed", ""),
+    LINUX_NEEDED(213, ErrorCode.SYSTEM, "the command does not run on Windows",
+        "use WSL, or a machine with Linux; muster dev runs a server for development"),
     QUERY_REFUSED(221, ErrorCode.REQUEST, "a replica refused a query: a field does not exist, or its cost is too high",
         "./muster find --help lists the fields"),
     REPLICAS_UNREACHABLE(222, ErrorCode.SYSTEM, "no replica of the master answered a query",

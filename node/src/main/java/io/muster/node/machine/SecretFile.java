@@ -2,17 +2,14 @@ package io.muster.node.machine;
 
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.FileModes;
 import io.muster.node.text.TextFile;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -23,13 +20,7 @@ import java.util.regex.Pattern;
 public final class SecretFile
 {
     /** A container gets its secrets as files of root with mode 0440, which it reads as a member of their group. */
-    private static final Set<PosixFilePermission> FORBIDDEN = Set.of(
-        PosixFilePermission.OWNER_EXECUTE,
-        PosixFilePermission.GROUP_WRITE,
-        PosixFilePermission.GROUP_EXECUTE,
-        PosixFilePermission.OTHERS_READ,
-        PosixFilePermission.OTHERS_WRITE,
-        PosixFilePermission.OTHERS_EXECUTE);
+    private static final String MODES = "[r-][w-]-[r-]-----";
 
     private SecretFile()
     {
@@ -132,15 +123,11 @@ public final class SecretFile
      */
     public static void checkPermissions(final String setting, final Path file) throws IOException
     {
-        if (!file.getFileSystem().supportedFileAttributeViews().contains("posix"))
-        {
-            return;
-        }
-        final Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-        if (permissions.stream().anyMatch(FORBIDDEN::contains))
+        final String mode = FileModes.of(file);
+        if (mode != null && !mode.matches(MODES) && !FileModes.areIgnoredFor(file))
         {
             throw new CodedException(ErrorCode.CONFIG_MALFORMED, setting + ": the mode of " + file + " is " +
-                PosixFilePermissions.toString(permissions) + ", but must be 0600, or 0440 for a mounted secret");
+                mode + ", but must be 0600, or 0440 for a mounted secret");
         }
     }
 }

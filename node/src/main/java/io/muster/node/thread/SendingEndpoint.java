@@ -10,6 +10,7 @@ import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.peer.SigningSendEndpoint;
+import io.muster.node.platform.Platform;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -55,7 +56,8 @@ final class SendingEndpoint extends SigningSendEndpoint implements HoldingEndpoi
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer)
     {
-        return readiness.isReady() ? readiness.onRead(super.receive(buffer)) : null;
+        final boolean mayHaveDatagram = readiness.isReady() || Platform.SELECTOR_MISSES_REFUSED_SOCKETS;
+        return mayHaveDatagram ? readiness.onRead(super.receive(buffer)) : null;
     }
 
     /** A stream to several receivers, such as the log, keeps all its heartbeats. */

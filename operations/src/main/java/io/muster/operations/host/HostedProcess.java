@@ -1,8 +1,8 @@
 package io.muster.operations.host;
 
+import io.muster.node.platform.Platform;
 import io.muster.operations.host.ClusterFile.ProcessEntry;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,7 +140,7 @@ final class HostedProcess
         final Path log = settings.log(entry.name());
         Files.createDirectories(log.getParent());
         process = new ProcessBuilder(command)
-            .redirectInput(new File("/dev/null"))
+            .redirectInput(Platform.NO_INPUT)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
             .start().toHandle();

@@ -1,6 +1,7 @@
 package io.muster.operations.host;
 
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.platform.FileModes;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,7 +53,7 @@ record LogRotation(long bytesMax, int olderMax)
             final Path copy = file.resolveSibling(file.getFileName() + ".copy");
             // The copy has the permissions of the log, and a write keeps them.
             DurableFiles.writeSecret(copy, "");
-            Files.setPosixFilePermissions(copy, Files.getPosixFilePermissions(file));
+            FileModes.set(copy, FileModes.of(file));
             DurableFiles.write(copy, lines::transferTo);
             final String done = becomeLatest(copy, file);
             DurableFiles.append(older(file, 1), (out) ->

@@ -5,13 +5,13 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.machine.Preflight;
+import io.muster.node.platform.Platform;
 import io.muster.operations.host.ClusterFile;
 import io.muster.operations.host.ClusterFile.ProcessEntry;
 import io.muster.operations.host.HostAgent;
 import io.muster.operations.host.HostSettings;
 import io.muster.operations.host.ProcessFiles;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,7 +116,7 @@ public final class BackgroundCluster
             final List<String> command = JvmCommandLine.command(HostAgent.class, HOST_JVM_FLAGS);
             command.add(plan.hostFile().toString());
             return new ProcessBuilder(command)
-                .redirectInput(new File("/dev/null"))
+                .redirectInput(Platform.NO_INPUT)
                 .redirectErrorStream(true)
                 .redirectOutput(
                     ProcessBuilder.Redirect.appendTo(plan.logs().resolve(HostAgent.SUPERVISOR + ".log").toFile()))

@@ -2,6 +2,7 @@ package io.muster.operations.local;
 
 import io.muster.node.NodeProgram;
 import io.muster.node.machine.ClassCache;
+import io.muster.node.platform.Platform;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,7 +88,7 @@ public final class JvmCommandLine
     {
         final List<String> command = java(flags);
         command.addAll(ClassCache.ofThisProcess().map((cache) -> cache.flags(program))
-            .orElse(List.of("-cp", program.classPath())));
+            .orElse(List.of("-cp", Platform.shortened(program.classPath()))));
         command.add(program.mainClass());
 
         return command;

@@ -5,14 +5,13 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.LogFormat;
 import io.muster.node.log.NodeLog;
+import io.muster.node.platform.Platform;
 import io.muster.operations.host.ProcessFiles;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -150,7 +149,8 @@ public final class LocalNode
             run.logBegin = Files.exists(spec.log()) ? Files.size(spec.log()) : 0;
             run.parentPipe = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectInput(endsWithParent ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.from(devNull()))
+                .redirectInput(endsWithParent ? ProcessBuilder.Redirect.PIPE :
+                    ProcessBuilder.Redirect.from(Platform.NO_INPUT))
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(spec.log().toFile()))
                 .start();
             run.process = run.parentPipe.toHandle();
@@ -175,11 +175,6 @@ public final class LocalNode
             spec.program(), Stream.concat(jvmFlags.stream(), furtherFlags.stream()).toList()));
         command.addAll(List.of("--config", spec.config().toString()));
         return command;
-    }
-
-    private static File devNull()
-    {
-        return Path.of("/dev/null").toFile();
     }
 
     /** True if the node has printed its {@code ready} line. */

@@ -3,6 +3,7 @@ package io.muster.replay.backup;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.FileModes;
 import io.muster.operations.local.FileTrees;
 
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -99,8 +99,7 @@ public final class BackupFolder
             if (!Files.isDirectory(dir))
             {
                 // Backups contain the names of players.
-                DurableFiles.createDirectories(dir, PosixFilePermissions.asFileAttribute(
-                    PosixFilePermissions.fromString("rwx------")));
+                DurableFiles.createDirectories(dir, FileModes.attributes(dir, FileModes.PRIVATE_FOLDER));
             }
             try (FileChannel channel = FileChannel.open(
                 dir.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE))

@@ -5,6 +5,7 @@ import io.muster.node.disk.BlockGzip;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.FileModes;
 import io.muster.replay.backup.ObjectStore.StoredObject;
 
 import java.io.EOFException;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -316,7 +316,7 @@ public final class RemoteBackups implements AutoCloseable
     {
         Files.createDirectories(file.getParent());
         // A restore keeps the mode of the databases, which contain the hashes of passwords.
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        FileModes.createFile(file, FileModes.PRIVATE_FILE);
         try (InputStream in = store.read(key, backup.objects().get(key).bytes()))
         {
             DurableFiles.write(file, in::transferTo);

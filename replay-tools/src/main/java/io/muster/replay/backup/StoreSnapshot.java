@@ -2,6 +2,7 @@ package io.muster.replay.backup;
 
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.FileModes;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
@@ -10,7 +11,6 @@ import org.sqlite.SQLiteOpenMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -138,7 +138,7 @@ final class StoreSnapshot implements AutoCloseable
     private void copy(final Path database, final Path copy) throws IOException, SQLException
     {
         // The accounts contain the hashes of passwords.
-        Files.createFile(copy, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        FileModes.createFile(copy, FileModes.PRIVATE_FILE);
         final int result = readers.get(database).getDatabase().backup("main", copy.toAbsolutePath().toString(), null);
         if (result != SQLiteErrorCode.SQLITE_OK.code)
         {

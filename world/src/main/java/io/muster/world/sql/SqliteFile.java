@@ -3,6 +3,7 @@ package io.muster.world.sql;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.FileModes;
 import io.muster.node.time.RunClock;
 import org.sqlite.BusyHandler;
 import org.sqlite.SQLiteConfig;
@@ -11,18 +12,17 @@ import org.sqlite.SQLiteDataSource;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteOpenMode;
 
-import javax.sql.DataSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
 
 /** The file of an SQLite database, which the processes of one machine share. */
 final class SqliteFile
@@ -68,7 +68,7 @@ final class SqliteFile
             {
                 DurableFiles.createDirectories(directory);
             }
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw----")));
+            FileModes.createFile(file, "rw-rw----");
         }
         catch (final FileAlreadyExistsException ignored)
         {
@@ -88,6 +88,8 @@ final class SqliteFile
         final SQLiteConfig config = new SQLiteConfig();
         config.resetOpenMode(SQLiteOpenMode.CREATE);
         config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
+        // On macOS a plain sync leaves the data in the cache of the disk. Other systems ignore this.
+        config.enableFullSync(true);
         config.setBusyTimeout(BUSY_MS);
         config.setJournalSizeLimit(LOG_BYTES_KEPT);
         config.setCacheSize(-CACHE_KIB);
