@@ -8,10 +8,6 @@ import io.muster.operations.local.FileTrees;
 import io.muster.server.project.Project;
 import org.agrona.CloseHelper;
 
-import javax.tools.JavaCompiler;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
 import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
@@ -29,6 +25,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -118,7 +118,7 @@ public final class BotScriptFile implements AutoCloseable
     private Optional<Path> projectRoot()
     {
         return Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent)
-            .filter((it) -> file.startsWith(it.resolve("src")) && Files.isRegularFile(it.resolve("pom.xml")))
+            .filter((it) -> file.startsWith(it.resolve("src")) && Project.hasBuildFile(it))
             .findFirst();
     }
 

@@ -1,21 +1,24 @@
 package io.muster.console.process;
 
 import io.muster.console.Muster;
+import io.muster.console.command.DebugOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.node.error.ErrorCode;
 import io.muster.node.process.NodeProcess;
+import io.muster.operations.local.JvmCommandLine;
 import io.muster.operations.local.PortBlock;
 import io.muster.server.ServerOptions;
 import io.muster.server.dev.DevServer;
 import io.muster.server.project.Project;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,12 +31,14 @@ import java.util.Optional;
         " the client types again. Settings are read from DIRECTORY/muster.conf.",
     footer = {
         "  ./muster dev my-game",
+        "  ./muster dev my-game --debug",
         "  ./muster dev my-game --lag 80ms --loss 5%%",
         "  ./muster dev my-game --no-page --csharp ../unity/Assets/Games"
     })
 public final class DevCommand implements MusterCommand
 {
-    @Parameters(paramLabel = "DIRECTORY", description = "a project of `muster new`")
+    @Parameters(paramLabel = "DIRECTORY", description = "a project for Maven or Gradle; or a jar from any build," +
+        " or a directory with one")
     private Path root;
 
     @Option(names = "--first-port", paramLabel = "PORT", defaultValue = "20200",
@@ -59,26 +64,34 @@ public final class DevCommand implements MusterCommand
         description = "a setting of every node that has it; may be repeated")
     private Map<String, String> settings = new LinkedHashMap<>();
 
+    @Mixin
+    private DebugOption debug;
+
+    @Override
+    public Optional<List<String>> ownJvm()
+    {
+        return debug.flags(false).map((flags) -> JvmCommandLine.quickStart(flags.toArray(String[]::new)));
+    }
+
     @Override
     public Integer call()
     {
-        final Path work = root.toAbsolutePath().normalize().resolve("target/dev");
-        if (!Files.isRegularFile(root.resolve("pom.xml")))
-        {
-            throw ErrorCode.OPTION_INVALID.exception(
-                "there is no " + root.resolve("pom.xml") + "; `muster new` creates a project");
-        }
+        // Another build may delete the folder of its jar.
+        final Path data = Files.isRegularFile(root) ? Path.of(".muster") : root.resolve(".muster");
+        final Path work = Project.hasBuildFile(root) ? root.resolve("target/dev") : data.resolve("build");
         Optional.ofNullable(lag).ifPresent((it) -> settings.put("session.lag", it));
         Optional.ofNullable(loss).ifPresent((it) -> settings.put("session.lossPercent", it.replaceFirst(" ?%$", "")));
         final PortBlock ports = PortBlock.at(firstPort);
         // The script of the page has the port that the admin API has on other servers.
-        final ServerOptions options = new ServerOptions(root.resolve(".muster"), firstPort,
-            Project.of(root, work, false), Map.of("master.strict", "false", "server.backupInterval", "0s",
+        final ServerOptions options = new ServerOptions(data, firstPort,
+            Project.of(root, work.toAbsolutePath().normalize(), false),
+            Map.of("master.strict", "false", "server.backupInterval", "0s",
             "game.workers", "1", "match.queueDir", "", "admin.port", String.valueOf(ports.adminPort() + 1),
             "mail.url", "print"), System.out, Muster::inOwnJvm);
         NodeProcess.run(options.arguments(null, settings).toArray(String[]::new), (given) -> new DevServer(
             given, options,
-            new DevServer.Clients(root.resolve("web"), isPageOff ? 0 : ports.adminPort(), cSharpFolder)));
+            new DevServer.Clients(root.resolve("web"), isPageOff ? 0 : ports.adminPort(), cSharpFolder,
+            debug.isGiven() ? debug.address() : null)));
         return 0;
     }
 }

@@ -60,7 +60,8 @@ public final class DeployCommand implements MusterCommand
     private ForceOption force;
 
     @Parameters(paramLabel = "PROJECT",
-        description = "a project of `muster new`; a jar, or a directory with one; or a name from `muster versions`")
+        description = "a project for Maven or Gradle; a jar, or a directory with one; or a name from " +
+        "`muster versions`")
     private Path root;
 
     @Option(names = "--dry-run", description = "only print what would change, and which data or clients would break")

@@ -73,9 +73,15 @@ public final class ServiceStubs
         }
         try (JarVersion version = JarVersion.of(new GameJar(jar).types().get(0)))
         {
-            return ContextLoaders.call(
-                version, () -> new ServiceStubs(version.services(), Editions.of(version)).sourceIn(language));
+            return of(version, language);
         }
+    }
+
+    /** Does the same for a version that is loaded. */
+    public static String of(final JarVersion version, final String language)
+    {
+        return ContextLoaders.call(
+            version, () -> new ServiceStubs(version.services(), Editions.of(version)).sourceIn(language));
     }
 
     private String sourceIn(final String language)

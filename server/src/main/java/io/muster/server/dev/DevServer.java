@@ -3,11 +3,13 @@ package io.muster.server.dev;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
+import io.muster.game.GameType;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.process.Node;
 import io.muster.node.settings.Settings;
+import io.muster.node.time.RunClock;
 import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.VersionParts;
@@ -27,15 +29,18 @@ import org.agrona.ErrorHandler;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /** A server with a thread that builds the project after each change, and deploys it. */
 public final class DevServer implements Node
 {
     private static final long LOOK_MS = 200;
+    private static final long BREAKPOINT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long READY_MS = 120_000;
     /** A saved game would resume with its old code, which does not fit the page that reloads. */
     private static final Map<String, String> WITHOUT_SAVED_GAMES =
@@ -46,10 +51,14 @@ public final class DevServer implements Node
     private final Clients clients;
     private final PageTools page;
     private final boolean isStrict;
+    private final boolean servesPage;
     private final Set<String> warnings = new HashSet<>();
 
     private String builtSources;
     private Release first;
+    /** The types of the last build for its clients, by their files. */
+    private Map<String, String> typeScript;
+    private Map<String, String> cSharp;
     private volatile boolean isReady;
 
     /**
@@ -57,8 +66,9 @@ public final class DevServer implements Node
      *
      * @param pagePort     0 if the page is not served.
      * @param cSharpFolder receives the classes for C#; may be null.
+     * @param debugger     the address for a debugger; may be null.
      */
-    public record Clients(Path pageFolder, int pagePort, Path cSharpFolder)
+    public record Clients(Path pageFolder, int pagePort, Path cSharpFolder, String debugger)
     {
     }
 
@@ -69,6 +79,7 @@ public final class DevServer implements Node
         project = options.project();
         this.clients = clients;
         page = new PageTools(clients.pageFolder);
+        servesPage = page.exists() && clients.pagePort != 0;
         isStrict = settings.flag("master.strict", false, "the safe rules for accounts, assets and sample games");
     }
 
@@ -92,7 +103,7 @@ public final class DevServer implements Node
             awaitChange();
             final long beginMs = uptimeMs();
             // The game node watches the jar of its start, so a later version gets a file of its own.
-            if (VersionFile.withScratch((bundle) -> attempt(() -> deploy(build(bundle), bundle))))
+            if (VersionFile.withScratch((bundle) -> attempt(() -> deploy(build(bundle)))))
             {
                 System.out.println("Rebuilt after " + seconds(uptimeMs() - beginMs) + ".");
             }
@@ -101,7 +112,6 @@ public final class DevServer implements Node
 
     private void begin()
     {
-        final boolean servesPage = page.exists() && clients.pagePort != 0;
         if (servesPage)
         {
             page.install();
@@ -110,8 +120,8 @@ public final class DevServer implements Node
         {
             awaitChange();
         }
-        server.startGameNode(project.jars(), WITHOUT_SAVED_GAMES, true);
-        writeTypes(project.bundle());
+        server.startGameNode(List.of(project.bundle()), WITHOUT_SAVED_GAMES, true);
+        writeTypes();
         if (servesPage)
         {
             page.start(clients.pagePort, server.url());
@@ -125,12 +135,17 @@ public final class DevServer implements Node
         System.out.println("Ready after " + seconds(uptimeMs()) + " with " + String.join(", ", first.gameNames()) +
             ". Clients connect to " + server.url() + " or tcp://" + session.host() + ":" + session.tcpPort() + ".");
         System.out.println("Web console: " + server.consoleUrl() + ", with the token in .muster/conf/admin.token.");
+        if (clients.debugger != null)
+        {
+            System.out.println("A debugger can attach to " + clients.debugger + ". Breakpoints stop the game's time.");
+        }
         System.out.println(open + "A saved file is built at once. Ctrl-C stops.");
     }
 
     /** Returns false if the project has a mistake. The server then keeps the last version. */
     private static boolean attempt(final Runnable step)
     {
+        final long pausedNs = RunClock.INSTANCE.pausedNs();
         try
         {
             step.run();
@@ -138,6 +153,12 @@ public final class DevServer implements Node
         }
         catch (final CodedException ex)
         {
+            if (RunClock.INSTANCE.pausedNs() - pausedNs >= BREAKPOINT_NS)
+            {
+                // The requests of a deployment have timed out at a breakpoint.
+                Await.within(LOOK_MS, () -> false);
+                return attempt(step);
+            }
             System.out.println(ex.getMessage() + ". Correct it and save.");
             return false;
         }
@@ -146,7 +167,7 @@ public final class DevServer implements Node
     private Release build(final Path bundle)
     {
         builtSources = project.fingerprint();
-        return new Release(project.build("", bundle, this::warn)).warn(this::warn);
+        return new Release(project.again().build("", bundle, this::warn), this::readTypes).warn(this::warn);
     }
 
     /** Each saved file begins a build, which would repeat all warnings. */
@@ -165,7 +186,7 @@ public final class DevServer implements Node
     }
 
     /** An author wants to see the change, so the instances of other versions end. */
-    private void deploy(final Release release, final Path bundle)
+    private void deploy(final Release release)
     {
         final Cluster cluster = server.direct();
         makeCurrent(release);
@@ -183,19 +204,19 @@ public final class DevServer implements Node
                 // The instance has ended by itself meanwhile.
             }
         }
-        writeTypes(bundle);
+        writeTypes();
     }
 
-    private void writeTypes(final Path bundle)
+    private void readTypes(final List<GameType> games)
     {
-        if (page.exists())
-        {
-            ClientLanguage.TYPESCRIPT.write(bundle, page.typesFolder());
-        }
-        if (clients.cSharpFolder != null)
-        {
-            ClientLanguage.CSHARP.write(bundle, clients.cSharpFolder);
-        }
+        typeScript = page.exists() ? ClientLanguage.TYPESCRIPT.sources(games) : Map.of();
+        cSharp = clients.cSharpFolder != null ? ClientLanguage.CSHARP.sources(games) : Map.of();
+    }
+
+    private void writeTypes()
+    {
+        ClientLanguage.write(typeScript, page.typesFolder());
+        ClientLanguage.write(cSharp, clients.cSharpFolder);
     }
 
     private void awaitServer()
@@ -233,13 +254,23 @@ public final class DevServer implements Node
         }
     }
 
+    /** Another build takes some time to write its jar, so that jar must be the same in two looks. */
     private void awaitChange()
     {
+        String last;
+        String now = builtSources;
         do
         {
-            Await.delay(LOOK_MS);
+            // Unlike a delay, this lasts as long as a breakpoint.
+            Await.within(LOOK_MS, () -> false);
+            if (servesPage && page.needsInstall())
+            {
+                attempt(page::install);
+            }
+            last = now;
+            now = project.fingerprint();
         }
-        while (project.fingerprint().equals(builtSources));
+        while (now.equals(builtSources) || !project.hasSources() && (now.isEmpty() || !now.equals(last)));
     }
 
     private static long uptimeMs()

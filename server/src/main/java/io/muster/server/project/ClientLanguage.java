@@ -1,12 +1,19 @@
 package io.muster.server.project;
 
+import io.muster.game.GameType;
+import io.muster.game.jar.CSharpTypes;
+import io.muster.game.jar.JarVersion;
+import io.muster.game.jar.TypeScriptTypes;
+import io.muster.game.runner.ContextLoaders;
+import io.muster.game.stub.ServiceStubs;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A language in which the types of typed games are written for their clients. */
 public enum ClientLanguage
@@ -28,23 +35,35 @@ public enum ClientLanguage
      */
     public List<Path> write(final Path jar, final Path folder)
     {
-        final List<String> names = JarGameNames.of(jar);
-        final List<String> sources = this == JAVA ? List.of() : JarGameNames.types(jar, generator);
-        final List<Path> files = new ArrayList<>();
-        for (int i = 0; i < sources.size(); i++)
+        return write(sources(JarGameNames.of(jar), this == JAVA ? List.of() : JarGameNames.types(jar, generator),
+            JarGameNames.serviceStubs(jar, generator)), folder);
+    }
+
+    /** Returns the same files by their names, for the games of a version that is loaded. Not for Java. */
+    public Map<String, String> sources(final List<GameType> games)
+    {
+        final JarVersion version = JarVersion.of(games.get(0));
+        return sources(games.stream().map(GameType::name).toList(), ContextLoaders.call(version,
+            () -> games.stream().map(this == CSHARP ? CSharpTypes::of : TypeScriptTypes::of).toList()),
+            ServiceStubs.of(version, generator));
+    }
+
+    private Map<String, String> sources(final List<String> names, final List<String> types, final String services)
+    {
+        final Map<String, String> files = new LinkedHashMap<>();
+        for (int i = 0; i < types.size(); i++)
         {
-            if (!sources.get(i).isEmpty())
-            {
-                files.add(write(folder.resolve(names.get(i).replaceAll("[^\\w-]", "-") + suffix), sources.get(i)));
-            }
+            files.put(names.get(i).replaceAll("[^\\w-]", "-") + suffix, types.get(i));
         }
-        final String services = JarGameNames.serviceStubs(jar, generator);
-        if (!services.isEmpty())
-        {
-            files.add(write(folder.resolve((this == JAVA ? "games/Services" : servicesFileBeside(names)) + suffix),
-                services));
-        }
+        files.put((this == JAVA ? "games/Services" : servicesFileBeside(names)) + suffix, services);
+        files.values().removeIf(String::isEmpty);
         return files;
+    }
+
+    /** Writes the result of {@link #sources} into a folder, and returns the files. */
+    public static List<Path> write(final Map<String, String> sources, final Path folder)
+    {
+        return sources.entrySet().stream().map((it) -> write(folder.resolve(it.getKey()), it.getValue())).toList();
     }
 
     /** Returns the name of the file of the services, which is not that of a game. */

@@ -3,13 +3,17 @@ package io.muster.server.project;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.Platform;
+import io.muster.node.settings.Settings;
 
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Runs the scripts of a project's page: {@code build} bundles it, and {@code dev} also serves it. */
 public final class PageTools implements AutoCloseable
@@ -17,7 +21,11 @@ public final class PageTools implements AutoCloseable
     private static final long READY_MS = 60_000;
     private static final String URL = "MUSTER_URL";
     private static final String HOST = "127.0.0.1";
+    private static final List<String> LISTS = List.of("package.json", "package-lock.json");
+    private static final String INSTALLED = "node_modules/.package-lock.json";
 
+    /** The time of each list at the last run of npm. */
+    private final Map<String, Long> triedMs = new HashMap<>();
     private final Path folder;
     private int port;
     private volatile Process process;
@@ -38,14 +46,37 @@ public final class PageTools implements AutoCloseable
         return folder.resolve("src/generated");
     }
 
-    /** Installs the tools of the page, unless they are there. */
+    /** True if the packages are missing, or older than a list of them, as after a teammate has added one. */
+    public boolean needsInstall()
+    {
+        final long installedMs = folder.resolve(INSTALLED).toFile().lastModified();
+        return LISTS.stream().anyMatch((list) ->
+        {
+            final long changedMs = folder.resolve(list).toFile().lastModified();
+            return changedMs > installedMs && changedMs != triedMs.getOrDefault(list, 0L);
+        });
+    }
+
+    /** Installs the packages of the page if it {@link #needsInstall}. A failure is not repeated for the same lists. */
     public void install()
     {
-        if (!Files.exists(folder.resolve("node_modules/.package-lock.json")))
+        if (needsInstall())
         {
-            System.out.println("Installing the tools of the page, once ...");
-            if (start(npm("install", "--prefer-offline", "--no-audit", "--no-fund", "--loglevel=error"))
-                .onExit().join().exitValue() != 0)
+            final boolean hadPackages = Files.exists(folder.resolve(INSTALLED));
+            System.out.println("Installing the packages of the page ...");
+            final int status = start(npm("install", "--prefer-offline", "--no-audit", "--no-fund", "--loglevel=error"))
+                .onExit().join().exitValue();
+            LISTS.forEach((list) -> triedMs.put(list, folder.resolve(list).toFile().lastModified()));
+            if (status == 0)
+            {
+                folder.resolve(INSTALLED).toFile().setLastModified(System.currentTimeMillis());
+            }
+            else if (hadPackages)
+            {
+                Settings.printWarning(ErrorCode.BUILD_FAILED.code() + " npm install has failed in " + folder +
+                    "; the page keeps the packages that it has");
+            }
+            else
             {
                 throw ErrorCode.BUILD_FAILED.exception("npm install has failed in " + folder);
             }
@@ -122,7 +153,8 @@ public final class PageTools implements AutoCloseable
 
     private ProcessBuilder npm(final String... arguments)
     {
-        final ProcessBuilder command = new ProcessBuilder("npm").directory(folder.toFile())
+        final ProcessBuilder command = new ProcessBuilder(Platform.tool("npm").map(Path::toString).orElse("npm"))
+            .directory(folder.toFile())
             .redirectOutput(ProcessBuilder.Redirect.INHERIT).redirectError(ProcessBuilder.Redirect.INHERIT);
         command.command().addAll(List.of(arguments));
         return command;

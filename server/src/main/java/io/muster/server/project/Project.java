@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * The games, the page, the queues, the areas, the balance data and the settings of a studio, as {@code dev},
- * {@code serve} and {@code deploy} read them. The games are sources with a {@code pom.xml}, or built jars. The version
+ * {@code serve} and {@code deploy} read them. The games are sources for Maven or Gradle, or built jars. The version
  * is written to another directory, so that later work on the project does not change a running server.
  */
 public final class Project
@@ -35,7 +35,8 @@ public final class Project
 
     private static final String PAGE = ProjectFiles.PAGE;
     private static final List<String> SOURCES = Stream.concat(
-        Stream.of("pom.xml", "src/main", "web/package.json", "web/src", PAGE), ProjectFiles.DATA.stream()).toList();
+        Stream.concat(Stream.of("pom.xml", "src/main", "web/package.json", "web/src", PAGE),
+        GradleBuild.FILES.stream()), ProjectFiles.DATA.stream()).toList();
 
     private final Path root;
     /** Empty if the project has sources. */
@@ -78,14 +79,36 @@ public final class Project
         {
             return new Project(root, List.of(), isPageOn, work);
         }
-        final List<Path> jars = Stream.of(Objects.requireNonNullElse(root.toFile().listFiles(),
-            new File[]{ root.toFile() })).map(File::toPath).filter(ProjectFiles::isJar).sorted().toList();
-        if (jars.isEmpty())
+        final List<Path> jars = jarsAt(root);
+        if (jars.isEmpty() && !GradleBuild.isAt(root))
         {
-            throw ErrorCode.OPTION_INVALID.exception(
-                given + " is no jar, and no directory with a pom.xml or with jars; `muster new` creates a project");
+            throw ErrorCode.OPTION_INVALID.exception(given + " is no jar, and no directory with a pom.xml, a Gradle " +
+                "build or jars; `muster new` creates a project");
         }
         return new Project(root, jars, isPageOn, work);
+    }
+
+    private static List<Path> jarsAt(final Path root)
+    {
+        return Stream.of(Objects.requireNonNullElse(root.toFile().listFiles(), new File[]{ root.toFile() }))
+            .map(File::toPath).filter(ProjectFiles::isJar).sorted().toList();
+    }
+
+    /** True if a directory has the build file of Maven or Gradle. */
+    public static boolean hasBuildFile(final Path root)
+    {
+        return Files.isRegularFile(root.resolve("pom.xml")) || GradleBuild.isAt(root);
+    }
+
+    /** Returns this project as it is now: another build may have renamed or deleted its jar. */
+    public Project again()
+    {
+        return hasSources() ? this : of(root, work, hasPage);
+    }
+
+    private boolean isForGradle()
+    {
+        return hasSources() && !Files.isRegularFile(root.resolve("pom.xml")) && GradleBuild.isAt(root);
     }
 
     /** Returns this project with only one of its built jars. */
@@ -150,8 +173,9 @@ public final class Project
     /** Returns a text that changes when a file of the version is saved, added or removed, apart from the page. */
     public String fingerprint()
     {
-        return new ProjectBuild(root, work).fingerprint() +
-            ProjectBuild.fingerprint(Stream.of(), ProjectFiles.DATA.stream().map(root::resolve).toList());
+        final String code = !hasSources() ? ProjectBuild.fingerprint(jarsAt(root).stream(), List.of()) :
+            isForGradle() ? new GradleBuild(root, work).fingerprint() : new ProjectBuild(root, work).fingerprint();
+        return code + ProjectBuild.fingerprint(Stream.of(), ProjectFiles.DATA.stream().map(root::resolve).toList());
     }
 
     /**
@@ -202,7 +226,8 @@ public final class Project
         {
             final ProjectFiles files = new ProjectFiles(root, warnings);
             files.checkNames();
-            final Path jar = hasSources() ? new ProjectBuild(root, work).run(files) : builtJars.get(0);
+            final Path jar = !hasSources() ? builtJars.get(0) :
+                isForGradle() ? new GradleBuild(root, work).run() : new ProjectBuild(root, work).run(files);
             try (BundleWriter writer = new BundleWriter(jar))
             {
                 writer.addData(files);
@@ -245,7 +270,8 @@ public final class Project
 
     private String pageSources(final Path jar)
     {
-        return ProjectBuild.fingerprint(Stream.of(jar, root.resolve("web/package.json")),
+        return ProjectBuild.fingerprint(
+            Stream.of(jar, root.resolve("web/package.json"), root.resolve("web/build.mjs")),
             Stream.of("web/src", PAGE, "lib").map(root::resolve).toList());
     }
 }

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
@@ -27,7 +26,11 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.muster.server.project.BuildTool.require;
+import static io.muster.server.project.JoinedJar.SERVICES;
+import static io.muster.server.project.JoinedJar.filesOf;
+import static io.muster.server.project.JoinedJar.linesOf;
+import static io.muster.server.project.JoinedJar.textOf;
 
 /**
  * Builds the jar of a project of {@code muster new}. Maven takes seconds to start, so it only collects the libraries,
@@ -35,8 +38,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 final class ProjectBuild
 {
-    private static final String SERVICES = "META-INF/services/";
-
     private final Path root;
     private final Path pom;
     private final Path work;
@@ -100,7 +101,13 @@ final class ProjectBuild
         else
         {
             final Path libraries = model.hasLibraries() ? libraries(model) : null;
-            pack(compile(project, model, libraries), libraries, model, jar);
+            final JoinedJar joined = new JoinedJar();
+            joined.add(compile(project, model, libraries));
+            if (libraries != null)
+            {
+                joined.add(libraries);
+            }
+            joined.write(jar, model.isMultiRelease());
         }
         DurableFiles.write(stamp, sources);
         return jar;
@@ -114,10 +121,7 @@ final class ProjectBuild
 
     private Path runMaven(final ProjectPom model) throws IOException
     {
-        // Maven prints nothing, and may download for minutes.
-        System.err.println("Building " + root + " with Maven ...");
-        require(new ProcessBuilder("sh", "mvnw", "-q", "-B", "package", "-Dmaven.test.skip")
-            .directory(root.toFile()).inheritIO().start().onExit().join().exitValue());
+        BuildTool.MAVEN.run(root, "-q", "-B", "package", "-Dmaven.test.skip");
         return root.resolve("target/" + model.artifactId() + ".jar");
     }
 
@@ -140,27 +144,12 @@ final class ProjectBuild
         return jar;
     }
 
-    private static Map<String, byte[]> filesOf(final Path jar)
-    {
-        return ZipFiles.read(jar, (path) -> !path.endsWith("/"), Integer.MAX_VALUE);
-    }
-
     /** Returns the lines of a list of providers that another list lacks, or null. */
     private static byte[] without(final byte[] list, final byte[] other)
     {
         final List<String> removed = linesOf(other).toList();
         final byte[] rest = textOf(linesOf(list).filter((line) -> !removed.contains(line)));
         return rest.length == 0 ? null : rest;
-    }
-
-    private static Stream<String> linesOf(final byte[] text)
-    {
-        return new String(text, UTF_8).lines().map(String::strip).filter((line) -> !line.isEmpty());
-    }
-
-    private static byte[] textOf(final Stream<String> lines)
-    {
-        return lines.map((line) -> line + "\n").collect(Collectors.joining()).getBytes(UTF_8);
     }
 
     /** @param libraries may be null. */
@@ -213,32 +202,6 @@ final class ProjectBuild
             DurableFiles.copy(file, copy);
         }
         return compiler.run(null, null, errors, arguments.toArray(String[]::new));
-    }
-
-    private static void require(final int exitStatus)
-    {
-        if (exitStatus != 0)
-        {
-            throw ErrorCode.BUILD_FAILED.exception("the build has failed, for the reason above");
-        }
-    }
-
-    /** As in Maven's jar, a file of the project replaces that of a library, and lists of providers are joined. */
-    private static void pack(final Path classes, final Path libraries, final ProjectPom model, final Path jar)
-        throws IOException
-    {
-        final Map<String, byte[]> files = libraries == null ? new TreeMap<>() : filesOf(libraries);
-        for (final Path file : files(classes))
-        {
-            final String path = classes.relativize(file).toString().replace(File.separatorChar, '/');
-            files.merge(path, Files.readAllBytes(file), (ofLibraries, own) ->
-                path.startsWith(SERVICES) ? textOf(Stream.concat(linesOf(own), linesOf(ofLibraries))) : own);
-        }
-        if (model.isMultiRelease())
-        {
-            files.put(JarFile.MANIFEST_NAME, "Manifest-Version: 1.0\r\nMulti-Release: true\r\n\r\n".getBytes(UTF_8));
-        }
-        ZipFiles.write(jar, files);
     }
 
     /** Editors keep their locks and unsaved changes in files whose names begin with a dot. */

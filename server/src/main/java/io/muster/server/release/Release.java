@@ -56,13 +56,19 @@ public final class Release
     /** @throws CodedException GAME_JAR_UNUSABLE. */
     public Release(final Path bundle)
     {
+        this(bundle, (games) -> {});
+    }
+
+    /** @param reader gets the games while they are loaded, since another load takes long with libraries. */
+    public Release(final Path bundle, final Consumer<List<GameType>> reader)
+    {
         this.bundle = bundle;
         // A static initializer may never return.
         final ExecutorService thread = DaemonThreads.scheduled("release");
         try
         {
             final CompletableFuture<String> loaded =
-                CompletableFuture.supplyAsync(() -> GameLogs.muted(this::load), thread);
+                CompletableFuture.supplyAsync(() -> GameLogs.muted(() -> load(reader)), thread);
             if (!Await.within(TimeUnit.SECONDS.toMillis(LOAD_S), loaded::isDone))
             {
                 throw ErrorCode.GAME_JAR_UNUSABLE.exception(
@@ -80,7 +86,7 @@ public final class Release
         }
     }
 
-    private String load()
+    private String load(final Consumer<List<GameType>> reader)
     {
         final List<GameType> types = GameJar.load(bundle, "the version");
         try (JarVersion loader = JarVersion.of(types.get(0)))
@@ -88,6 +94,7 @@ public final class Release
             GameTypeRegistry.checkVersion(types);
             types.forEach(this::add);
             readConfigs.addAll(ConfigFiles.check(loader.services().with(Config.class)).keySet());
+            reader.accept(types);
             return Keyword.text(loader.version());
         }
     }
