@@ -40,6 +40,8 @@
 
     <properties>
         <typed.processor>io.muster.game.typed.processor.RulesCompiler</typed.processor>
+        <!-- The launch scripts skip the sources and the Javadoc of the SDK for Java, which only the archive has. -->
+        <sdk.docs.skip>false</sdk.docs.skip>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
@@ -121,13 +123,15 @@
         <archunit.version>1.5.0</archunit.version>
         <!-- Classes generated from the API of Kubernetes, against which tests check the manifests. -->
         <fabric8.version>7.8.0</fabric8.version>
-        <!-- Checkstyle 13 and later need JDK 21; the build must run on 17. -->
+        <!-- The Kotlin of `muster new`. -->
+        <kotlin.version>2.3.21</kotlin.version>
         <!-- These plugins are also part of the projects that ./muster new creates. -->
         <maven.resources.version>3.5.0</maven.resources.version>
         <maven.compiler.version>3.15.0</maven.compiler.version>
         <maven.surefire.version>3.5.6</maven.surefire.version>
         <maven.jar.version>3.5.0</maven.jar.version>
         <maven.shade.version>3.6.2</maven.shade.version>
+        <!-- Checkstyle 13 and later need JDK 21; the build must run on 17. -->
         <checkstyle.version>12.3.1</checkstyle.version>
         <!-- A commit all of whose files pass Checkstyle. Move it on when the linter gets slow: see checks/pom.xml. -->
         <lint.since>552562bb</lint.since>
@@ -672,6 +676,25 @@
                 <plugin>
                     <artifactId>maven-javadoc-plugin</artifactId>
                     <version>3.12.0</version>
+                </plugin>
+                <plugin>
+                    <!-- Writes the poms of the game API and the SDK without this parent. Later versions need a later Maven. -->
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>flatten-maven-plugin</artifactId>
+                    <version>1.8.0</version>
+                    <executions>
+                        <execution>
+                            <phase>prepare-package</phase>
+                            <goals>
+                                <goal>flatten</goal>
+                            </goals>
+                            <configuration>
+                                <flattenMode>oss</flattenMode>
+                                <outputDirectory>${project.build.directory}</outputDirectory>
+                                <flattenedPomFilename>${project.artifactId}-${project.version}.pom</flattenedPomFilename>
+                            </configuration>
+                        </execution>
+                    </executions>
                 </plugin>
                 <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>

@@ -134,6 +134,55 @@
         </file>
     </files>
     <fileSets>
+        <!-- The SDKs as packages. -->
+        <fileSet>
+            <directory>${project.basedir}/../game-api/target</directory>
+            <outputDirectory>sdk/maven/io/muster/muster-game-api/${project.version}</outputDirectory>
+            <includes>
+                <include>muster-game-api-${project.version}*.jar</include>
+                <include>muster-game-api-${project.version}.pom</include>
+            </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
+        <fileSet>
+            <directory>${project.basedir}/../codecs/target</directory>
+            <outputDirectory>sdk/maven/io/muster/muster-codecs/${project.version}</outputDirectory>
+            <includes>
+                <include>muster-codecs-${project.version}*.jar</include>
+                <include>muster-codecs-${project.version}.pom</include>
+            </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
+        <fileSet>
+            <directory>${project.basedir}/../client/target</directory>
+            <outputDirectory>sdk/maven/io/muster/muster-client/${project.version}</outputDirectory>
+            <includes>
+                <include>muster-client-${project.version}*.jar</include>
+                <include>muster-client-${project.version}.pom</include>
+            </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
+        <fileSet>
+            <directory>${project.basedir}/../client/target</directory>
+            <outputDirectory>sdk</outputDirectory>
+            <includes>
+                <include>muster-client-${project.version}.tgz</include>
+            </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
+        <fileSet>
+            <directory>${project.build.directory}</directory>
+            <outputDirectory>sdk</outputDirectory>
+            <includes>
+                <include>Muster.Client.${project.version}.nupkg</include>
+            </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
         <fileSet>
             <directory>${project.basedir}/../game-api/target</directory>
             <outputDirectory>api</outputDirectory>
@@ -196,10 +245,12 @@
             <outputDirectory/>
             <includes>
                 <include>LICENSE</include>
+                <include>muster.cmd</include>
                 <include>*.md</include>
                 <include>docs/**</include>
                 <!-- For the projects of muster new. -->
                 <include>.mvn/wrapper/maven-wrapper.properties</include>
+                <include>mvnw.cmd</include>
                 <include>templates/**</include>
                 <!-- The SDKs. -->
                 <include>client/csharp/*</include>

@@ -115,6 +115,39 @@
                             </target>
                         </configuration>
                     </execution>
+                    <execution>
+                        <!-- `dotnet pack` would give each build other bytes. Without .NET the archive lacks this package. -->
+                        <id>nuget-package</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target xmlns:if="ant:if" xmlns:unless="ant:unless">
+                                <property name="out" location="${project.build.directory}/nuget"/>
+                                <exec executable="dotnet" failifexecutionfails="false" failonerror="true"
+                                      resultproperty="hasDotnet" dir="${project.basedir}/../client/csharp">
+                                    <env key="DOTNET_CLI_TELEMETRY_OPTOUT" value="1"/>
+                                    <env key="DOTNET_NOLOGO" value="1"/>
+                                    <env key="DOTNET_SYSTEM_GLOBALIZATION_INVARIANT" value="1"/>
+                                    <arg line="build Muster.Client.csproj -c Release -v quiet --disable-build-servers"/>
+                                    <arg line="-p:DebugType=none -p:RunAnalyzers=false -p:EnableSourceControlManagerQueries=false"/>
+                                    <arg value="-p:ArtifactsPath=${out}"/>
+                                </exec>
+                                <echo unless:set="hasDotnet" level="warning" message="There is no dotnet, so the archive gets no NuGet package."/>
+                                <copy if:set="hasDotnet" file="${project.basedir}/Muster.Client.nuspec" todir="${out}" overwrite="true">
+                                    <filterset>
+                                        <filter token="version" value="${project.version}"/>
+                                    </filterset>
+                                </copy>
+                                <zip if:set="hasDotnet" modificationtime="2026-11-21T12:00:00" filesonly="true"
+                                     destfile="${project.build.directory}/Muster.Client.${project.version}.nupkg">
+                                    <fileset file="${out}/Muster.Client.nuspec"/>
+                                    <zipfileset dir="${out}/bin/Muster.Client/release" includes="*.dll *.xml" prefix="lib/netstandard2.1"/>
+                                </zip>
+                            </target>
+                        </configuration>
+                    </execution>
                 </executions>
             </plugin>
             <plugin>

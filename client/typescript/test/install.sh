@@ -26,7 +26,7 @@ then
 fi
 
 npm run --silent bundle
-for bundle in bundle/muster-client.js ../src/main/js/player.mjs
+for bundle in bundle/muster-client.{js,d.ts} bundle/sentences.js ../src/main/js/player.mjs
 do
     cmp "$bundle" "$source/$bundle" ||
         { echo "$bundle is out of date: run 'npm run bundle' in client/typescript"; exit 1; }

@@ -11,7 +11,7 @@ import town from './generated/town.js';
 import { scene } from './scene.js';
 import { drawSquare, playTown } from './town.js';
 
-/** The address of a session node, which the scripts of package.json insert. */
+/** The address of a session node, which build.mjs inserts. */
 declare const MUSTER_URL: string;
 
 const RETRY_MS = 2_000;

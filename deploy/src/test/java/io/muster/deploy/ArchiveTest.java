@@ -7,6 +7,7 @@ import io.muster.node.status.AccessToken;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,10 +76,12 @@ class ArchiveTest
         Execution.of(Archive.path("muster"), "new", project.toString()).requireSuccess();
 
         assertTrue(Files.isExecutable(project.resolve("mvnw")));
+        final File[] folders = project.resolve("lib/io/muster/muster-game-api").toFile().listFiles();
         for (final Map.Entry<String, String> kind :
             Map.of(".jar", "class", "-sources.jar", "java", "-javadoc.jar", "html").entrySet())
         {
-            try (ZipFile jar = new ZipFile(project.resolve("lib/muster-game-api" + kind.getKey()).toFile()))
+            try (ZipFile jar =
+                new ZipFile(new File(folders[0], "muster-game-api-" + folders[0].getName() + kind.getKey())))
             {
                 assertNotNull(jar.getEntry("io/muster/game/Stage." + kind.getValue()), kind.getKey());
             }

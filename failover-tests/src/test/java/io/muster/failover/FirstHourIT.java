@@ -269,7 +269,7 @@ class FirstHourIT
             "maven.repo.local", Path.of(System.getProperty("user.home"), ".m2", "repository").toString());
         final MusterProcess build = MusterProcess.start(folder, List.of(
             "/usr/bin/env", "MAVEN_OPTS=" + String.join(" ", JvmCommandLine.QUICK_START),
-            ROOT.resolve("mvnw").toString(), "-o", "-q", "-B",
+            ROOT.resolve("mvnw").toString(), "-o", "-Daether.offline.protocols=file", "-q", "-B",
             "-f", folder.resolve("my-game/pom.xml").toString(), "package", "-Dmaven.repo.local=" + repository(),
             "-Dmaven.repo.local.tail=" + downloaded, "-Dmaven.repo.local.tail.ignoreAvailability=true"));
         // The client is polled meanwhile, since players would otherwise lose their connections and their seats.

@@ -2,6 +2,7 @@ package io.muster.console.create;
 
 import io.muster.console.command.MusterCommand;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.Platform;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -33,7 +34,8 @@ public final class NewCommand implements MusterCommand
     private static final String NAME = "[a-z][a-z0-9]*(-[a-z0-9]+)*";
     private static final int NAME_MAX = 16;
     private static final String DUNGEON = "dungeon";
-    private static final List<String> TEMPLATES = List.of("coins", DUNGEON);
+    private static final String KOTLIN = "kotlin";
+    private static final List<String> TEMPLATES = List.of("coins", DUNGEON, KOTLIN);
 
     @Spec
     private CommandSpec spec;
@@ -47,7 +49,8 @@ public final class NewCommand implements MusterCommand
     private boolean isBytes;
 
     @Option(names = "--template", paramLabel = "NAME",
-        description = "coins, the default: a small game to begin with; dungeon: a whole co-op game with a town")
+        description = "coins, the default: a small game to begin with; dungeon: a whole co-op game with a town; " +
+        "kotlin: the small game in Kotlin, for Gradle")
     private String template;
 
     @Override
@@ -56,7 +59,7 @@ public final class NewCommand implements MusterCommand
         if (template != null && !TEMPLATES.contains(template))
         {
             throw new ParameterException(
-                spec.commandLine(), "the templates are " + String.join(" and ", TEMPLATES) + ", not " + template);
+                spec.commandLine(), "the templates are " + String.join(", ", TEMPLATES) + ", not " + template);
         }
         if (template != null && isBytes)
         {
@@ -79,6 +82,10 @@ public final class NewCommand implements MusterCommand
             {
                 new GameProject(root, name).writeDungeon();
             }
+            else if (KOTLIN.equals(template))
+            {
+                new GameProject(root, name).writeKotlin();
+            }
             else
             {
                 new GameProject(root, name).write(!isBytes);
@@ -88,7 +95,8 @@ public final class NewCommand implements MusterCommand
         {
             throw ErrorCode.FILE_UNWRITABLE.exception("cannot write in " + folder + ": " + ex, ex);
         }
-        spec.commandLine().getOut().println(folder + " is created, with a README.md. Next: ./muster dev " + folder);
+        spec.commandLine().getOut()
+            .println(folder + " is created, with a README.md. Next: " + Platform.LAUNCHER + " dev " + folder);
         return 0;
     }
 

@@ -84,7 +84,7 @@ class ProjectTest
         assertEquals(2, new CommandLine(new NewCommand()).setErr(new PrintWriter(errors))
             .execute(root.toString(), "--template", "dungeon", "--bytes"));
 
-        assertTrue(errors.toString().contains("the templates are coins and dungeon, not ../docs"), errors::toString);
+        assertTrue(errors.toString().contains("templates are coins, dungeon, kotlin, not ../docs"), errors::toString);
         assertFalse(Files.exists(root));
     }
 
