@@ -4,7 +4,9 @@ import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
 import io.muster.operations.local.JvmCommandLine;
 import io.muster.operations.local.PortBlock;
+import io.muster.server.project.Project;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -25,23 +27,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("browser")
 class DevIT
 {
-    private static final Path ROOT = Path.of(System.getProperty("muster.root")).toAbsolutePath();
-    private static final int ENDS_S = 240;
-
-    private final PortBlock ports = PortBlock.claim();
+    private static final int ENDS_S = DevProject.ENDS_S;
 
     @TempDir
     private Path folder;
+    private DevProject project;
+    private PortBlock ports;
     private MusterProcess dev;
+
+    @BeforeEach
+    void create()
+    {
+        project = new DevProject(folder);
+        ports = project.ports;
+    }
 
     @AfterEach
     void stop()
     {
-        if (dev != null)
-        {
-            stopDev();
-        }
-        ports.close();
+        project.close();
     }
 
     @Test
@@ -49,7 +53,6 @@ class DevIT
     void shouldPlayAndChangeTheNewGame() throws IOException
     {
         MusterProcess.assumeInstalled("npm");
-        succeed(MusterProcess.inShell("export JAVA_TOOL_OPTIONS='-Dmuster.root=" + ROOT + "'", "new", "my-game"));
         final String url = startDev();
         try (Chromium browser = new Chromium(); ConsoleTab ann = browser.open(url); ConsoleTab bob = browser.open(url))
         {
@@ -63,10 +66,11 @@ class DevIT
             assertTrue(new Operator(folder).run("account find Ann --data my-game/.muster").contains("Ann"));
             shouldOutlastAMistake(ann);
             final String coins = earnCoins(ann);
-            stopDev();
+            shouldInstallThePackageOfATeammate();
+            project.stop();
             startDev();
             ann.page.reload();
-            assertEquals(coins, ann.click("#create").expect("#coins", coins).page.textContent("#coins"));
+            assertEquals(coins, ann.expect("#coins", coins).page.textContent("#coins"));
         }
         shouldPassTheChecksOfTheProject();
     }
@@ -76,7 +80,6 @@ class DevIT
     void shouldPlayTheNewGameOnAServer() throws IOException
     {
         MusterProcess.assumeInstalled("npm");
-        succeed(MusterProcess.inShell("export JAVA_TOOL_OPTIONS='-Dmuster.root=" + ROOT + "'", "new", "my-game"));
         final String url = "http://127.0.0.1:" + ports.port(34) + "/";
         try (OperatedServer server = new OperatedServer(folder); Chromium browser = new Chromium())
         {
@@ -101,13 +104,12 @@ class DevIT
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldNameOnceAFieldThatAMoveWouldLose() throws IOException
     {
-        succeed(MusterProcess.inShell("export JAVA_TOOL_OPTIONS='-Dmuster.root=" + ROOT + "'", "new", "my-game"));
         save("extends TypedGame<MyGame.Field>",
             "extends TypedGame<MyGame.Field> implements io.muster.game.typed.AfterRestore",
             "REACH = 20;", "REACH = 20; transient int moves; public void afterRestore() { }",
             "runner.steps--;", "runner.coins = moves++;");
-        dev = MusterProcess.start(folder, "dev", "my-game", "--no-page", "--first-port", String.valueOf(ports.port(0)));
-        Await.until(ENDS_S, dev::text, () -> dev.out().contains("Ctrl-C") || !dev.process().isAlive());
+        project.start("my-game", "--no-page");
+        dev = project.dev;
 
         final String bots =
             "bots --data my-game/.muster --games my-game/target/dev/version.jar --players 2 --seconds 5";
@@ -117,6 +119,35 @@ class DevIT
         final List<String> findings = dev.err().lines().filter((it) -> it.contains("M1111")).toList();
         assertEquals(1, findings.size(), dev::text);
         assertTrue(findings.get(0).matches(".* state\\.runners\\.\\d\\.coins is .* MyGame\\.moves\\..*"), dev::text);
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void shouldWatchTheJarOfAnotherBuild() throws IOException
+    {
+        final Path built = Files.createDirectories(folder.resolve("built"));
+        final Project sources = Project.of(project.root, folder.resolve("work"), false);
+        sources.build("", built.resolve("game-1.jar"));
+        project.start("built");
+
+        save("name = \"my-game\"", "name = \"renamed\"");
+        final byte[] jar = Files.readAllBytes(sources.build("", folder.resolve("next.jar")));
+        Files.delete(built.resolve("game-1.jar"));
+        Files.write(built.resolve("game-2.jar"), Arrays.copyOf(jar, jar.length / 2));
+        project.await("Correct it and save", 1);
+        Files.write(built.resolve("game-2.jar"), jar);
+
+        project.await("Rebuilt after", 1);
+        assertTrue(new Operator(folder).run("versions --data built/.muster").matches("(?s).*current[^\n]*renamed.*"));
+    }
+
+    private void shouldInstallThePackageOfATeammate() throws IOException
+    {
+        Files.writeString(Files.createDirectories(project.root.resolve("dice")).resolve("package.json"),
+            "{ \"name\": \"dice\", \"version\": \"1.0.0\" }");
+        project.save("web/package.json", "\"dependencies\": {", "\"dependencies\": { \"dice\": \"file:../dice\",");
+
+        Await.until(ENDS_S, dev::text, () -> Files.exists(project.root.resolve("web/node_modules/dice/package.json")));
     }
 
     /** The second version announces a player with another name. */
@@ -166,7 +197,9 @@ class DevIT
         assertTrue(Files.readString(folder.resolve("my-game/web/src/generated/my-game.ts")).contains("level: number"));
         tab.page.waitForFunction("() => !window.isOld");
 
-        tab.click("#create").expect("#coins", "Coins: \\d+");
+        // The player is back without a click.
+        tab.page.locator("#leave").waitFor();
+        tab.expect("#coins", "Coins: \\d+");
         final String coins = "Coins: " + (Integer.parseInt(tab.page.textContent("#coins").split(" ")[1]) + 6);
         tab.page.keyboard().down("ArrowLeft");
         tab.expect("#coins", coins).page.keyboard().up("ArrowLeft");
@@ -175,11 +208,12 @@ class DevIT
 
     private void shouldPassTheChecksOfTheProject() throws IOException
     {
-        stopDev();
+        project.stop();
         save("REACH = 2000", "REACH = 20", "if (runner.level++ > 0) { return; }", "runner.steps--;");
-        succeed(List.of("env", "MUSTER_URL=wss://play.example.com/", "npm", "--prefix", "my-game/web", "run", "build"));
-        succeed(List.of("env", "MAVEN_OPTS=" + String.join(" ", JvmCommandLine.QUICK_START),
-            "my-game/mvnw", "-o", "-q", "-B", "-f", "my-game/pom.xml", "package"));
+        project.succeed(
+            List.of("env", "MUSTER_URL=wss://play.example.com/", "npm", "--prefix", "my-game/web", "run", "build"));
+        project.succeed(List.of("env", "MAVEN_OPTS=" + String.join(" ", JvmCommandLine.QUICK_START),
+            "my-game/mvnw", "-q", "-B", "-f", "my-game/pom.xml", "package"));
 
         assertTrue(Files.readString(folder.resolve("my-game/web/public/js/main.js")).contains("play.example.com"));
         assertTrue(Files.exists(folder.resolve("my-game/target/my-game.jar")));
@@ -188,34 +222,14 @@ class DevIT
     /** @param changes pairs of a text and its replacement. */
     private void save(final String... changes) throws IOException
     {
-        final Path file = folder.resolve("my-game/src/main/java/games/mygame/MyGame.java");
-        String source = Files.readString(file);
-        for (int i = 0; i < changes.length; i += 2)
-        {
-            assertTrue(source.contains(changes[i]), changes[i]);
-            source = source.replace(changes[i], changes[i + 1]);
-        }
-        Files.move(Files.writeString(folder.resolve("draft"), source), file, StandardCopyOption.ATOMIC_MOVE);
+        project.save(DevProject.GAME, changes);
     }
 
     private String startDev()
     {
-        final String url = "http://127.0.0.1:" + ports.adminPort() + "/";
-        dev = MusterProcess.start(folder, "dev", "my-game", "--first-port", String.valueOf(ports.port(0)));
-        Await.until(ENDS_S, dev::text, () -> dev.out().contains("Ctrl-C") || !dev.process().isAlive());
+        final String url = project.start("my-game");
+        dev = project.dev;
         assertTrue(dev.out().contains("Open " + url), dev::text);
         return url;
-    }
-
-    private void stopDev()
-    {
-        dev.process().destroy();
-        dev.awaitEnd(ENDS_S);
-    }
-
-    private void succeed(final List<String> command)
-    {
-        final MusterProcess run = MusterProcess.start(folder, command).awaitEnd(ENDS_S);
-        assertEquals(0, run.exitStatus(), run::text);
     }
 }

@@ -1,0 +1,123 @@
+package io.muster.failover.operate;
+
+import io.muster.failover.MusterProcess;
+import io.muster.node.Await;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The template {@code kotlin} with the real Gradle, which {@code MUSTER_TEST_GRADLE} names. */
+@Tag("browser")
+class KotlinIT
+{
+    private static final String GRADLE = System.getenv("MUSTER_TEST_GRADLE");
+    private static final String GAME = "src/main/kotlin/games/mygame/MyGame.kt";
+    private static final String SERVICE = "src/main/kotlin/games/mygame/Meta.kt";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void shouldPlayMoveAndReplay() throws IOException
+    {
+        Assumptions.assumeTrue(GRADLE != null, "MUSTER_TEST_GRADLE is not set");
+        MusterProcess.assumeInstalled("npm");
+        try (DevProject project = new DevProject(folder, "--template", "kotlin"))
+        {
+            // The daemon belongs to this test, and must not outlast it.
+            Files.writeString(project.root.resolve("gradlew"),
+                "exec '" + GRADLE + "' '-Dorg.gradle.daemon.registry.base=" + folder + "' \"$@\"\n");
+            Files.writeString(project.root.resolve("gradle.properties"), """
+                kotlin.compiler.execution.strategy=in-process
+                org.gradle.jvmargs=-Xmx1g -XX:TieredStopAtLevel=1
+                org.gradle.daemon.idletimeout=300000
+                """);
+            try
+            {
+                develop(project);
+                project.stop();
+                moveOnACluster(project);
+            }
+            finally
+            {
+                project.succeed(List.of("sh", "my-game/gradlew", "--stop"));
+            }
+        }
+    }
+
+    private void develop(final DevProject project) throws IOException
+    {
+        final String url = project.start("my-game");
+        try (Chromium browser = new Chromium(); ConsoleTab ann = browser.open(url))
+        {
+            ann.enter("name", "Ann").click("#create").expect("#notice", "Ann has arrived");
+            ann.click("#shop button").expect("#coins", "Coins: 30");
+
+            project.save(GAME, "var coins = 0L", "var coins = 0L; var worker: Thread? = null");
+            project.await("Correct it and save", 1);
+            assertTrue(project.dev.err().contains("Runner.worker: java.lang.Thread cannot be sent"), project.dev::text);
+
+            project.save(SERVICE, "val streak: Int)",
+                "@Range(min = 0, max = 9) val streak: Int = 4)\nenum class Tier { A }",
+                "    @Callable\n    fun buy", "    @Callable fun peek(call: Call, tiers: List<Tier>) = tiers.size +" +
+                " call.load(Daily::class.java).streak\n    @Callable\n    fun buy", "import io.muster.game.Saved",
+                "import io.muster.game.Saved\nimport io.muster.game.typed.Range");
+            project.save(GAME, "var worker: Thread? = null", "var isTired = false; var mood: Mood = Mood.Calm;" +
+                " @Max(2) var seen = listOf<Mood>()", "Arrived(player.name())", "Arrived(\"Dear \" + player.name())",
+                "data class Coin(", "sealed interface Mood { object Calm : Mood; data class Angry(@Max(8) val at:" +
+                " String) : Mood }\ndata class Coin(", "runner.steps--",
+                "runner.steps--; runner.isTired = true; runner.mood = if (dx > 0) Mood.Angry(\"x\") else Mood.Calm");
+            project.await("Rebuilt after", 1);
+            ann.page.locator("#leave").waitFor();
+            assertTrue(Files.readString(project.root.resolve("web/src/generated/my-game.ts")).contains("isTired"));
+
+            // A new document has its default value.
+            try (ConsoleTab bob = browser.open(url))
+            {
+                bob.enter("name", "Bob").expect("#things", "20");
+            }
+            final String peeked = new Operator(folder)
+                .run("call meta.peek {\"tiers\":[\"A\"]} --account Bob --data my-game/.muster");
+            assertTrue(peeked.matches("(?s).*\\b5\\b.*"), peeked);
+        }
+        final String call = "replay call " + project.lastCallOf("Ann") + " my-game/.muster/game-1";
+        assertTrue(new Operator(folder).run(call).contains("identical to the live call"));
+    }
+
+    private void moveOnACluster(final DevProject project) throws IOException
+    {
+        final Operator operator = new Operator(folder);
+        final Path jar = project.root.resolve("target/deploy/game.jar");
+        try
+        {
+            operator.up(project.ports);
+            project.succeed(MusterProcess.inShell("true", "deploy", "my-game", "--no-page"));
+            final MusterProcess bots = operator.start("bots --games " + jar + " --players 2 --seconds 30");
+            Await.until(DevProject.ENDS_S, bots::text, () -> operator.run("instances").contains("my-game"));
+            Await.delay(TimeUnit.SECONDS.toMillis(2));
+            final String id = operator.run("instances --json").replaceFirst("(?s).*?\"id\" ?: ?\"?(\\d+).*", "$1");
+            operator.run("move " + id);
+
+            assertEquals(0, bots.awaitEnd(DevProject.ENDS_S).exitStatus(), bots::text);
+            final String replay = operator.run("replay instance data/game-1 --also data/game-2 --instance " + id);
+            assertTrue(replay.contains("journal continues") && replay.contains("identical to the live run"), replay);
+        }
+        finally
+        {
+            operator.downIfUp();
+        }
+        project.succeed(List.of("sh", "-c", "cd my-game && sh gradlew --quiet test"));
+    }
+}
