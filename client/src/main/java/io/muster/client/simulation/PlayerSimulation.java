@@ -25,7 +25,9 @@ import org.agrona.collections.LongHashSet;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -70,6 +72,7 @@ public final class PlayerSimulation implements AutoCloseable
     private final List<Ledger> ledgers = new ArrayList<>();
     private final List<ScriptedPlayer> scriptedPlayers = new ArrayList<>();
     private final List<Player> connections = new ArrayList<>();
+    private final Map<String, Boolean> isSample = new HashMap<>();
     /** Null unless the players are social. */
     private final Community community;
     private long intervalEpochS;
@@ -445,9 +448,25 @@ public final class PlayerSimulation implements AutoCloseable
         {
             case "connect-four" -> new ConnectFourStrategy(random, settings.thinkMinNs, settings.thinkMaxNs);
             case "arena" -> new ArenaStrategy(random, new InputPacer(timer, random, settings.moveNs, rate));
-            default -> new UnknownGameStrategy(
-                game, settings.inputs, random, new InputPacer(timer, random, settings.thinkMinNs, rate));
+            default -> unknownPlayOf(game, timer);
         };
+    }
+
+    GameStrategy unknownPlayOf(final String game, final InputTimer timer)
+    {
+        return new UnknownGameStrategy(game, settings.inputs, random,
+            new InputPacer(timer, random, settings.thinkMinNs, settings.inputsPerSecond));
+    }
+
+    /** The first player who sees a game decides for all, so that a broken output of a sample remains an error. */
+    boolean isSample(final String game, final boolean looksLikeSample)
+    {
+        isSample.putIfAbsent(game, looksLikeSample);
+        if (settings.games.stream().filter(KNOWN_GAMES::contains).noneMatch((it) -> isSample.getOrDefault(it, true)))
+        {
+            settings.gamesMin = 0;
+        }
+        return isSample.get(game);
     }
 
     private static void require(final boolean holds, final String sentence)

@@ -16,7 +16,9 @@ import io.muster.client.simulation.match.SimulatedTicket;
 import io.muster.client.simulation.social.SocialPlayer;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.samples.MessageHeaderDecoder;
 import io.muster.codecs.seat.Causes;
+import io.muster.game.typed.wire.GameShape;
 
 import java.util.List;
 import java.util.Random;
@@ -45,7 +47,8 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
     final Player player;
     private final String name;
     private final PlayerSimulation simulation;
-    private final GameStrategy strategy;
+    private GameStrategy strategy;
+    private boolean hasSeenGame;
     private final Ledger ledger;
     private final Random random;
     private final WaitTimers timers;
@@ -385,6 +388,11 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
     public void onOutput(final Player player, final Output output)
     {
         outputNs = simulation.nowNs();
+        if (!hasSeenGame)
+        {
+            onFirstSight(output.payload().capacity() >= MessageHeaderDecoder.ENCODED_LENGTH &&
+                new MessageHeaderDecoder().wrap(output.payload(), 0).schemaId() == MessageHeaderDecoder.SCHEMA_ID);
+        }
         strategy.onOutput(player, output, outputNs);
         if (strategy.isTicking())
         {
@@ -400,7 +408,22 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
     @Override
     public void onState(final Player player, final int key, final Output state)
     {
+        if (!hasSeenGame && key >= GameShape.SHAPE_KEY)
+        {
+            onFirstSight(false);
+        }
         strategy.onState(key, state);
+    }
+
+    /** A studio's game may have the name of a sample. */
+    private void onFirstSight(final boolean looksLikeSample)
+    {
+        hasSeenGame = true;
+        if (strategy.isKnown() && !simulation.isSample(strategy.gameType(), looksLikeSample))
+        {
+            strategy = simulation.unknownPlayOf(strategy.gameType(), ledger.inputs);
+            strategy.begin(player, simulation.nowNs());
+        }
     }
 
     /** A seat also ends with its user or its connection, and then no event closes the seat. */

@@ -130,7 +130,7 @@ class DevIT
         sources.build("", built.resolve("game-1.jar"));
         project.start("built");
 
-        save("name = \"my-game\"", "name = \"renamed\"");
+        save("name = \"my-game\"", "name = \"arena\"");
         final byte[] jar = Files.readAllBytes(sources.build("", folder.resolve("next.jar")));
         Files.delete(built.resolve("game-1.jar"));
         Files.write(built.resolve("game-2.jar"), Arrays.copyOf(jar, jar.length / 2));
@@ -138,7 +138,9 @@ class DevIT
         Files.write(built.resolve("game-2.jar"), jar);
 
         project.await("Rebuilt after", 1);
-        assertTrue(new Operator(folder).run("versions --data built/.muster").matches("(?s).*current[^\n]*renamed.*"));
+        assertTrue(new Operator(folder).run("versions --data built/.muster").matches("(?s).*current[^\n]*arena.*"));
+        // The bots know the rules of a sample with this name.
+        assertTrue(new Operator(folder).run("bots --data built/.muster --players 2 --seconds 2").contains(": ok"));
     }
 
     private void shouldInstallThePackageOfATeammate() throws IOException
