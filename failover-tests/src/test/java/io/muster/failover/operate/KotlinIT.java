@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The template {@code kotlin} with the real Gradle, which {@code MUSTER_TEST_GRADLE} names. */
@@ -49,6 +51,7 @@ class KotlinIT
                 develop(project);
                 project.stop();
                 moveOnACluster(project);
+                serve(project);
             }
             finally
             {
@@ -69,31 +72,64 @@ class KotlinIT
             project.await("Correct it and save", 1);
             assertTrue(project.dev.err().contains("Runner.worker: java.lang.Thread cannot be sent"), project.dev::text);
 
+            refuseMistakesOfAService(project);
             project.save(SERVICE, "val streak: Int)",
-                "@Range(min = 0, max = 9) val streak: Int = 4)\nenum class Tier { A }",
+                "@Range(min = 0, max = 9) val streak: Int = 4, val luck: Int = 70)\nenum class Tier { A }",
                 "    @Callable\n    fun buy", "    @Callable fun peek(call: Call, tiers: List<Tier>) = tiers.size +" +
-                " call.load(Daily::class.java).streak\n    @Callable\n    fun buy", "import io.muster.game.Saved",
-                "import io.muster.game.Saved\nimport io.muster.game.typed.Range");
-            project.save(GAME, "var worker: Thread? = null", "var isTired = false; var mood: Mood = Mood.Calm;" +
-                " @Max(2) var seen = listOf<Mood>()", "Arrived(player.name())", "Arrived(\"Dear \" + player.name())",
+                " call.load(Daily::class.java).let { it.streak + it.luck }\n    @Callable\n    fun buy",
+                "import io.muster.game.Saved", "import io.muster.game.Saved\nimport io.muster.game.typed.Range");
+            project.save(GAME, "    override fun join(", "    companion object { @JvmStatic fun saved() =" +
+                " listOf<Class<*>>(Daily::class.java) }\n    override fun join(", "Arrived(player.name())",
+                "Arrived(player.name() + player.account().load(Daily::class.java).luck)",
+                "var coins = 0L", "var coins = 0L; var isTired = false; var mood: Mood = Mood.Calm;" +
+                " @Max(2) var seen = listOf<Mood>()",
                 "data class Coin(", "sealed interface Mood { object Calm : Mood; data class Angry(@Max(8) val at:" +
                 " String) : Mood }\ndata class Coin(", "runner.steps--",
                 "runner.steps--; runner.isTired = true; runner.mood = if (dx > 0) Mood.Angry(\"x\") else Mood.Calm");
-            project.await("Rebuilt after", 1);
+            final Path types = project.root.resolve("web/src/generated/my-game.ts");
+            Await.until(DevProject.ENDS_S, project.dev::text,
+                () -> assertDoesNotThrow(() -> Files.readString(types)).contains("isTired"));
             ann.page.locator("#leave").waitFor();
-            assertTrue(Files.readString(project.root.resolve("web/src/generated/my-game.ts")).contains("isTired"));
 
-            // A new document has its default value.
+            // A new document has its default values, and an old one that of the new field.
             try (ConsoleTab bob = browser.open(url))
             {
                 bob.enter("name", "Bob").expect("#things", "20");
             }
-            final String peeked = new Operator(folder)
-                .run("call meta.peek {\"tiers\":[\"A\"]} --account Bob --data my-game/.muster");
-            assertTrue(peeked.matches("(?s).*\\b5\\b.*"), peeked);
+            final String peek = "call meta.peek {\"tiers\":[\"A\"]} --data my-game/.muster --account ";
+            assertTrue(new Operator(folder).run(peek + "Bob").matches("(?s).*\\b75\\b.*"));
+            assertTrue(new Operator(folder).run(peek + "Ann").matches("(?s).*\\b72\\b.*"));
         }
         final String call = "replay call " + project.lastCallOf("Ann") + " my-game/.muster/game-1";
         assertTrue(new Operator(folder).run(call).contains("identical to the live call"));
+    }
+
+    private void refuseMistakesOfAService(final DevProject project) throws IOException
+    {
+        final String source = Files.readString(project.root.resolve(SERVICE));
+        project.save(SERVICE, "val streak: Int)", "val streak: Int, val note: String? = null) {" +
+            " companion object { fun initial() = Daily(0, 0) } }\n" +
+            "object Shop { val sold = mutableMapOf<String, Int>(); val odds = mapOf(1 to 2) }",
+            "call.grant(item, 1)", "Shop.sold[item] = Shop.odds.values.random()");
+        project.save(GAME, "; var worker: Thread? = null", "");
+        final List<String> findings = List.of("Daily.note cannot be null", "initial needs @JvmStatic",
+            "changes the static Shop.sold", "uses Random.Default");
+        Await.until(DevProject.ENDS_S, project.dev::text,
+            () -> findings.stream().allMatch(project.dev.err()::contains));
+        assertFalse(project.dev.err().contains("Shop.odds"), project.dev::text);
+        Files.writeString(project.root.resolve(SERVICE), source);
+    }
+
+    private void serve(final DevProject project) throws IOException
+    {
+        try (OperatedServer server = new OperatedServer(folder); Chromium browser = new Chromium())
+        {
+            server.start("--first-port " + project.ports.port(0) + " my-game").awaitReady();
+            try (ConsoleTab cy = browser.open("http://127.0.0.1:" + project.ports.port(34) + "/"))
+            {
+                cy.enter("name", "Cyd").click("#create").expect("#notice", "Cyd70 has arrived");
+            }
+        }
     }
 
     private void moveOnACluster(final DevProject project) throws IOException

@@ -27,7 +27,7 @@ record OutsideState(ProjectSources project, Findings findings)
     private static final String PART = "(\\[[^=;]*]|\\.\\w+)";
     private static final Pattern CLOCK_OR_DICE = Pattern.compile("\\b(System\\.(currentTimeMillis|nanoTime)|" +
         "Math\\.random|UUID\\.randomUUID|ThreadLocalRandom\\.current|(Instant|LocalDate|\\w+DateTime)\\.now)\\b|" +
-        "new [\\w.]*Random\\(\\)");
+        "Random\\.Default|new [\\w.]*Random\\(\\)");
 
     void check()
     {

@@ -8,6 +8,7 @@ import com.sun.source.util.Trees;
 import io.muster.game.typed.TypedGameType;
 
 import java.lang.annotation.Annotation;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -34,6 +35,7 @@ final class ProjectSources
     final boolean isWhole;
 
     private final Trees trees;
+    private final KotlinCode kotlin;
 
     /** @param earlier the names of the top-level classes of the last build. */
     ProjectSources(final ProcessingEnvironment environment, final RoundEnvironment round, final List<String> earlier)
@@ -45,6 +47,7 @@ final class ProjectSources
         isWhole = compiled.containsAll(topLevel);
         elements = topLevel.stream().flatMap(ProjectSources::allIn).toList();
         trees = treesOf(environment);
+        kotlin = new KotlinCode(Path.of(environment.getOptions().getOrDefault(CompiledClasses.OPTION, "")));
     }
 
     /** Returns null under a compiler or a build tool that shows no syntax trees. */
@@ -94,9 +97,15 @@ final class ProjectSources
         return hasNamelessFile ? own : ElementFilter.typesIn(outer.getEnclosedElements());
     }
 
-    /** Returns the code of an element without comments and texts, or an empty text if it has no source. */
+    /** Returns the code of an element without comments and texts, or an empty text if it cannot be read. */
     String codeOf(final Element element)
     {
+        final Element top = Stream.iterate(element, Element::getEnclosingElement)
+            .filter((it) -> it.getEnclosingElement().getKind() == ElementKind.PACKAGE).findFirst().orElseThrow();
+        if (FieldAccess.isKotlin(top))
+        {
+            return kotlin.of(top.toString());
+        }
         return Objects.toString(treeOf(element), "").replaceAll("\\\\.", "").replaceAll("\"[^\"]*\"", "\"\"");
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import javax.tools.ToolProvider;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The classes are written in Java, in the form that Kotlin gives them. */
@@ -50,6 +51,28 @@ class KotlinClassesTest
         final String errors = process("private int y; public int getY() { return y; }");
 
         assertTrue(errors.contains("World.y: y needs a public setter"), errors);
+    }
+
+    @Test
+    void shouldReadTheMethodsOfAService() throws IOException
+    {
+        final String service = """
+            }
+            @Metadata class Names { static final java.util.Map<String, Long> FIXED = java.util.Map.of("a", 1L); }
+            @Metadata class Shop {
+                private static final java.util.Map<String, Long> SOLD = new java.util.LinkedHashMap<>();
+                static java.util.Map<String, Long> getSold() { return SOLD; }
+            }
+            """;
+        final String method = "@Metadata @io.muster.game.service.Service class Meta { public Meta() { }" +
+            " @io.muster.game.service.Callable public void buy(io.muster.game.service.Call call) { ";
+
+        final String changes = process(service + method + "Shop.getSold().put(\"a\", System.nanoTime()); }");
+        final String reads = process(service + method + "Shop.getSold().get(\"a\");" +
+            " new java.util.ArrayList<Long>().add(Names.FIXED.get(\"a\")); }");
+
+        assertTrue(changes.contains("static Shop.SOLD") && changes.contains("Meta uses System.nanoTime"), changes);
+        assertFalse(reads.matches("(?s).*(static| uses ).*"), reads);
     }
 
     private String process(final String property) throws IOException
