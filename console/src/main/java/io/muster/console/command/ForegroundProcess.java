@@ -2,6 +2,7 @@ package io.muster.console.command;
 
 import io.muster.node.error.ErrorCode;
 import io.muster.node.platform.Platform;
+import io.muster.node.time.DebuggerHold;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 public final class ForegroundProcess
 {
     private static final long STOP_S = 30;
+    /** A process that a breakpoint holds cannot stop in order, and its user is waiting. */
+    private static final long DEBUGGED_STOP_S = 5;
 
     private ForegroundProcess()
     {
@@ -23,7 +26,8 @@ public final class ForegroundProcess
         try
         {
             final Process process = new ProcessBuilder(command).inheritIO().start();
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process), "stop-foreground"));
+            final long stopS = command.stream().anyMatch(DebuggerHold::isAgentFlag) ? DEBUGGED_STOP_S : STOP_S;
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process, stopS), "stop-foreground"));
             return process.waitFor();
         }
         catch (final IOException ex)
@@ -37,12 +41,12 @@ public final class ForegroundProcess
         }
     }
 
-    private static void stop(final Process process)
+    private static void stop(final Process process, final long stopS)
     {
         Platform.askToStop(process);
         try
         {
-            if (!process.waitFor(STOP_S, TimeUnit.SECONDS))
+            if (!process.waitFor(stopS, TimeUnit.SECONDS))
             {
                 process.destroyForcibly();
             }

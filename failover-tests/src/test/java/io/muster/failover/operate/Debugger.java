@@ -57,6 +57,11 @@ final class Debugger implements AutoCloseable
         });
     }
 
+    void suspendAll()
+    {
+        machine.suspend();
+    }
+
     /** @param suspendPolicy of {@link EventRequest}. */
     Debugger breakAt(final String type, final String name, final int suspendPolicy)
     {

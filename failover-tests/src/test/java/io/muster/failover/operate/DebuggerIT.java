@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -60,7 +61,21 @@ class DebuggerIT
             final String call = project.lastCallOf("Ann");
             project.stop();
             replay(call);
+            stopWhileHeld(project);
         }
+    }
+
+    private void stopWhileHeld(final DevProject project)
+    {
+        project.start("--debug=" + port, "my-game", "--no-page");
+        new Operator(folder).run("account grant Ann pearls=7 --reason test --data my-game/.muster");
+        final List<ProcessHandle> server = project.dev.process().children().toList();
+        new Debugger(port).suspendAll();
+        project.stop();
+        server.forEach((it) -> it.onExit().join());
+
+        project.start("my-game", "--no-page");
+        assertTrue(new Operator(folder).run("account ledger Ann --data my-game/.muster").contains("pearls"));
     }
 
     private void holdAMove(final ConsoleTab ann) throws Exception

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
 import io.muster.operations.cluster.AdminClient;
+import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.Test;
 
 import java.util.Objects;
@@ -40,6 +41,17 @@ class TypedToolsTest
         final String moves = operator.run("replay instance " + instance + " --moves");
         assertTrue(moves.matches("(?s).*  move\\(dx=-?\\d, dy=-?\\d\\): avatars\\[\\d+].moves 0 -> 1.*"), moves);
         shouldReplayForTheConsole(operator.awaitApi(), "/v1/instances/" + id);
+        shouldAwaitNoDebuggerBeyondTheEnd(operator, instance);
+    }
+
+    private static void shouldAwaitNoDebuggerBeyondTheEnd(final Operator operator, final String instance)
+    {
+        try (PortBlock ports = PortBlock.claim())
+        {
+            final String text = operator.start("replay instance " + instance + " --from-tick 999999 --debug=" +
+                ports.port(0)).awaitEnd(Operator.COMMAND_S).text();
+            assertTrue(text.contains("it has not waited for a debugger"), text);
+        }
     }
 
     private static void shouldReplayForTheConsole(final AdminClient api, final String instance)

@@ -40,8 +40,13 @@ public final class DebuggerHold
     /** True if this JVM accepts a debugger. */
     public static boolean isPossible()
     {
-        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .anyMatch((it) -> it.startsWith("-agentlib:jdwp") || it.startsWith("-Xrunjdwp"));
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream().anyMatch(DebuggerHold::isAgentFlag);
+    }
+
+    /** True if a flag makes a JVM accept a debugger. */
+    public static boolean isAgentFlag(final String flag)
+    {
+        return flag.startsWith("-agentlib:jdwp") || flag.startsWith("-Xrunjdwp");
     }
 
     /** Returns true while the hold lasts. @param delayNs by which the watch has woken late. */
