@@ -125,8 +125,10 @@
                         <configuration>
                             <target xmlns:if="ant:if" xmlns:unless="ant:unless">
                                 <property name="out" location="${project.build.directory}/nuget"/>
-                                <exec executable="dotnet" failifexecutionfails="false" failonerror="true"
-                                      resultproperty="hasDotnet" dir="${project.basedir}/../client/csharp">
+                                <available file="dotnet" filepath="${env.PATH}" property="hasDotnet"/>
+                                <available file="dotnet.exe" filepath="${env.PATH}" property="hasDotnet"/>
+                                <exec if:set="hasDotnet" executable="dotnet" failonerror="true"
+                                      dir="${project.basedir}/../client/csharp">
                                     <env key="DOTNET_CLI_TELEMETRY_OPTOUT" value="1"/>
                                     <env key="DOTNET_NOLOGO" value="1"/>
                                     <env key="DOTNET_SYSTEM_GLOBALIZATION_INVARIANT" value="1"/>
