@@ -12,7 +12,6 @@ import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.version.VersionFile;
 import org.agrona.CloseHelper;
 
-import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -243,7 +242,7 @@ public final class JarVersion extends URLClassLoader
             preload(entries.get(i));
             try (InputStream in = classes.getInputStream(classes.getJarEntry(entries.get(i))))
             {
-                ClassFile.read(new BufferedInputStream(in)).classes().stream().map((name) -> name + ".class")
+                ClassFile.read(in).classes().stream().map((name) -> name + ".class")
                     .filter((entry) -> found.add(entry) && classes.getJarEntry(entry) != null).forEach(entries::add);
             }
             catch (final IOException unreadable)

@@ -5,7 +5,6 @@ import io.muster.game.jar.ClassFile.Reference;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
-import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -158,7 +157,7 @@ final class LinkCheck
     {
         try (InputStream in = loader.getResourceAsStream(name + ".class"))
         {
-            return in == null ? Optional.empty() : Optional.of(ClassFile.read(new BufferedInputStream(in)));
+            return in == null ? Optional.empty() : Optional.of(ClassFile.read(in));
         }
         catch (final IOException ex)
         {

@@ -2,7 +2,6 @@ package io.muster.game.jar;
 
 import io.muster.game.runner.Editions;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -41,7 +40,7 @@ public final class MissingClasses
             {
                 if (entry.getName().endsWith(".class") && isIn(packages, entry.getName()))
                 {
-                    used.addAll(ClassFile.read(new BufferedInputStream(zip.getInputStream(entry))).classes());
+                    used.addAll(ClassFile.read(zip.getInputStream(entry)).classes());
                 }
             }
             final boolean hasEdition = zip.getEntry(Editions.FILE) != null;

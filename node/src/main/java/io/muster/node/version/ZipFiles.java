@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -42,12 +43,24 @@ public final class ZipFiles
         write(file, entries.keySet(), (path) -> (out) -> out.write(entries.get(path)));
     }
 
-    /** Does the same without having the entries in memory. A content must not close the stream. */
+    /** Does the same without compression, for a file that is only a step of a build. */
+    public static void writeQuickly(final Path file, final Map<String, byte[]> entries)
+    {
+        write(file, entries.keySet(), (path) -> (out) -> out.write(entries.get(path)), Deflater.NO_COMPRESSION);
+    }
+
+    /** Writes a zip without having the entries in memory. A content must not close the stream. */
     public static void write(final Path file, final Set<String> paths, final Function<String, FileContent> contents)
+    {
+        write(file, paths, contents, Deflater.DEFAULT_COMPRESSION);
+    }
+
+    private static void write(
+        final Path file, final Set<String> paths, final Function<String, FileContent> contents, final int level)
     {
         try
         {
-            DurableFiles.write(file, (bytes) -> write(bytes, paths, contents));
+            DurableFiles.write(file, (bytes) -> write(bytes, paths, contents, level));
         }
         catch (final IOException ex)
         {
@@ -56,11 +69,12 @@ public final class ZipFiles
     }
 
     private static void write(
-        final OutputStream bytes, final Set<String> paths, final Function<String, FileContent> contents)
+        final OutputStream bytes, final Set<String> paths, final Function<String, FileContent> contents, final int level)
         throws IOException
     {
         try (ZipOutputStream out = new ZipOutputStream(bytes))
         {
+            out.setLevel(level);
             for (final String path : new TreeSet<>(paths))
             {
                 out.putNextEntry(entryOf(path));

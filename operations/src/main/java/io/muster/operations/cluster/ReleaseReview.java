@@ -18,6 +18,7 @@ import io.muster.operations.release.ReplacedValues;
 import io.muster.operations.release.ShapeHistory;
 import io.muster.operations.release.VersionShapes;
 
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -41,6 +43,9 @@ final class ReleaseReview
     /** The longest waits for the store. A client of the admin API waits 30 s, and a rollback is urgent. */
     private static final long STORE_S = 15;
     private static final long ROLLBACK_STORE_S = 3;
+
+    /** The next deployment compares with this one. A name stands for the contents, so its description never changes. */
+    private static volatile SoftReference<Map.Entry<String, VersionShapes>> lastDeployed = new SoftReference<>(null);
 
     private final Map<String, VersionShapes> described = new HashMap<>();
     private final List<ReleaseFinding> gaps = new ArrayList<>();
@@ -85,6 +90,8 @@ final class ReleaseReview
     ReleaseReview ofDeployment(final String name, final boolean isTrial, final boolean isEdit)
     {
         final VersionShapes next = describe(List.of(name));
+        Optional.ofNullable(lastDeployed.get()).ifPresent((it) -> described.putIfAbsent(it.getKey(), it.getValue()));
+        lastDeployed = new SoftReference<>(gaps.isEmpty() ? Map.entry(name, described.get(name)) : null);
         if (next.edition() > 0 && !hasLevel)
         {
             throw ErrorCode.VERSION_REFUSED.exception("edition " + next.edition() + " needs feature level " +

@@ -87,7 +87,7 @@ final class BundleClasses extends ClassLoader
                 continue;
             }
             shapes.codeChecksum += TextHash.mix(TextHash.of(path) + entry.getCrc());
-            if (path.endsWith(CLASS) && !path.matches("(META-INF|muster/page)/.*"))
+            if (path.endsWith(CLASS) && !path.startsWith("META-INF/") && !path.startsWith("muster/page/"))
             {
                 addClass(path.substring(0, path.length() - CLASS.length()).replace('/', '.'), text(path, ISO_8859_1));
             }
@@ -105,12 +105,17 @@ final class BundleClasses extends ClassLoader
     /** A jar without services has no index, so the records are found by the annotations that their files name. */
     private void addClass(final String name, final String file) throws ClassNotFoundException
     {
+        if (!file.contains("io/muster/game/"))
+        {
+            // Most classes are those of libraries.
+            return;
+        }
         shapes.hasFormerNames |= file.contains(Formerly.class.descriptorString()) &&
             !name.startsWith(Formerly.class.getPackageName() + ".");
-        shapes.hasReadOnlyCollections |= file.contains(READ_ONLY) && file.contains("io/muster/game/") &&
+        shapes.hasReadOnlyCollections |= file.contains(READ_ONLY) &&
             !name.startsWith(Formerly.class.getPackageName() + ".");
         final Matcher types = GAME_TYPES.matcher(file);
-        // The pattern is slow, and most classes are those of libraries.
+        // The pattern is slow.
         if (file.contains("record 3 state - ") && types.find() &&
             loadClass(name).getSuperclass() == TypedGameType.class)
         {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,8 +21,8 @@ final class JoinedJar
     static final String SERVICES = "META-INF/services/";
 
     /** The manifest and the signature of a library are not valid for the whole. */
-    private static final String OF_ONE_JAR =
-        "META-INF/(MANIFEST\\.MF|[^/]*\\.(SF|DSA|RSA|EC))|(.*/)?module-info\\.class";
+    private static final Pattern OF_ONE_JAR =
+        Pattern.compile("META-INF/(MANIFEST\\.MF|[^/]*\\.(SF|DSA|RSA|EC))|(.*/)?module-info\\.class");
 
     private final Map<String, byte[]> files = new TreeMap<>();
 
@@ -37,7 +38,7 @@ final class JoinedJar
         }
         else
         {
-            filesOf(part).entrySet().stream().filter((it) -> !it.getKey().matches(OF_ONE_JAR))
+            filesOf(part).entrySet().stream().filter((it) -> !OF_ONE_JAR.matcher(it.getKey()).matches())
                 .forEach((it) -> add(it.getKey(), it.getValue()));
         }
     }
@@ -55,7 +56,7 @@ final class JoinedJar
         {
             files.put(JarFile.MANIFEST_NAME, "Manifest-Version: 1.0\r\nMulti-Release: true\r\n\r\n".getBytes(UTF_8));
         }
-        ZipFiles.write(jar, files);
+        ZipFiles.writeQuickly(jar, files);
     }
 
     static Map<String, byte[]> filesOf(final Path jar)

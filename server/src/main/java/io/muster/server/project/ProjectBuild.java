@@ -138,7 +138,7 @@ final class ProjectBuild
             filesOf(root.resolve("target/" + ProjectPom.WITHOUT_LIBRARIES + ".jar")).forEach((path, own) ->
                 files.computeIfPresent(path, (same, all) -> path.startsWith(SERVICES) ? without(all, own) : null));
             files.remove(JarFile.MANIFEST_NAME);
-            ZipFiles.write(jar, files);
+            ZipFiles.writeQuickly(jar, files);
             DurableFiles.write(stamp, resolved);
         }
         return jar;
