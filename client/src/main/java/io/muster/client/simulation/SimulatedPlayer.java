@@ -423,6 +423,7 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
         {
             strategy = simulation.unknownPlayOf(strategy.gameType(), ledger.inputs);
             strategy.begin(player, simulation.nowNs());
+            timers.onOutput(simulation.nowNs(), true); // No further tick is awaited.
         }
     }
 

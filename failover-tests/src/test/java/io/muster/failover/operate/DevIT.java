@@ -140,7 +140,9 @@ class DevIT
         project.await("Rebuilt after", 1);
         assertTrue(new Operator(folder).run("versions --data built/.muster").matches("(?s).*current[^\n]*arena.*"));
         // The bots know the rules of a sample with this name.
-        assertTrue(new Operator(folder).run("bots --data built/.muster --players 2 --seconds 2").contains(": ok"));
+        final String verdict =
+            new Operator(folder).run("bots --data built/.muster --game arena --players 2 --seconds 2");
+        assertTrue(verdict.contains("Verdict: ok"), verdict);
     }
 
     private void shouldInstallThePackageOfATeammate() throws IOException

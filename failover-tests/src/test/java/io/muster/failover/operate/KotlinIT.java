@@ -124,7 +124,7 @@ class KotlinIT
     {
         try (OperatedServer server = new OperatedServer(folder); Chromium browser = new Chromium())
         {
-            server.start("--first-port " + project.ports.port(0) + " my-game").awaitReady();
+            server.start("--data served --first-port " + project.ports.port(0) + " my-game").awaitReady();
             try (ConsoleTab cy = browser.open("http://127.0.0.1:" + project.ports.port(34) + "/"))
             {
                 cy.enter("name", "Cyd").click("#create").expect("#notice", "Cyd70 has arrived");

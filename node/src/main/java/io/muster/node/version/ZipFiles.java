@@ -69,8 +69,10 @@ public final class ZipFiles
     }
 
     private static void write(
-        final OutputStream bytes, final Set<String> paths, final Function<String, FileContent> contents, final int level)
-        throws IOException
+        final OutputStream bytes,
+        final Set<String> paths,
+        final Function<String, FileContent> contents,
+        final int level) throws IOException
     {
         try (ZipOutputStream out = new ZipOutputStream(bytes))
         {

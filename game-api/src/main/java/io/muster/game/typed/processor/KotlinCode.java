@@ -120,8 +120,8 @@ final class KotlinCode
     private static Body bodyOf(final String member, final String type)
     {
         return new Body(member.matches("(?s) *(static \\{}|(public |protected |private )?[\\w.$]+\\().*"),
-            USE.matcher(member).results().map((it) ->
-            new Use(it.group(1), Objects.requireNonNullElse(it.group(2), type), it.group(3), it.group(4))).toList());
+            USE.matcher(member).results().map((it) -> new Use(
+                it.group(1), Objects.requireNonNullElse(it.group(2), type), it.group(3), it.group(4))).toList());
     }
 
     private static String disassemble(final File file)
