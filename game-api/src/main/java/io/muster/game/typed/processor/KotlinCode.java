@@ -29,7 +29,7 @@ final class KotlinCode
     private final Map<String, String> codes = new HashMap<>();
 
     /** An instruction that names a member. */
-    private record Use(String opcode, String owner, String name, String type)
+    private record Insn(String opcode, String owner, String name, String type)
     {
         String text()
         {
@@ -44,7 +44,7 @@ final class KotlinCode
         }
     }
 
-    private record Body(boolean isInitializer, List<Use> uses)
+    private record Body(boolean isInitializer, List<Insn> uses)
     {
     }
 
@@ -58,18 +58,18 @@ final class KotlinCode
     String of(final String className)
     {
         return codes.computeIfAbsent(className.replace('.', '/'), (type) -> bodiesOf(type).stream()
-            .flatMap((body) -> Stream.concat(body.uses.stream().map(Use::text),
+            .flatMap((body) -> Stream.concat(body.uses.stream().map(Insn::text),
             body.isInitializer ? Stream.empty() : callsOnFields(body.uses).stream()))
             .collect(Collectors.joining(";\n")));
     }
 
     /** After a method has read a mutable field, each call on an object of that kind counts as a call on the field. */
-    private List<String> callsOnFields(final List<Use> uses)
+    private List<String> callsOnFields(final List<Insn> uses)
     {
         final List<String> calls = new ArrayList<>();
         for (int i = 0; i < uses.size(); i++)
         {
-            final List<Use> later = uses.subList(i + 1, uses.size());
+            final List<Insn> later = uses.subList(i + 1, uses.size());
             mutableFieldsReadBy(uses.get(i)).forEach((field) -> later.stream()
                 .filter((it) -> it.owner.startsWith("java/util/") && kindOf(it.owner).equals(kindOf(field.type)))
                 .forEach((it) -> calls.add(field.name + "." + it.name + "()")));
@@ -77,15 +77,15 @@ final class KotlinCode
         return calls;
     }
 
-    private List<Use> mutableFieldsReadBy(final Use read)
+    private List<Insn> mutableFieldsReadBy(final Insn read)
     {
         final String name = read.opcode.startsWith("get") ? read.name : GETTER.matcher(read.name).replaceFirst("$1");
-        final List<Use> fields = new ArrayList<>();
+        final List<Insn> fields = new ArrayList<>();
         for (final Body body : bodiesOf(read.owner.replaceFirst("\\$.*", "")))
         {
             for (int i = 1; body.isInitializer && i < body.uses.size(); i++)
             {
-                final Use use = body.uses.get(i);
+                final Insn use = body.uses.get(i);
                 if (use.opcode.startsWith("put") && use.name.equalsIgnoreCase(name) &&
                     body.uses.get(i - 1).createsMutable())
                 {
@@ -120,7 +120,7 @@ final class KotlinCode
     private static Body bodyOf(final String member, final String type)
     {
         return new Body(member.matches("(?s) *(static \\{}|(public |protected |private )?[\\w.$]+\\().*"),
-            USE.matcher(member).results().map((it) -> new Use(
+            USE.matcher(member).results().map((it) -> new Insn(
                 it.group(1), Objects.requireNonNullElse(it.group(2), type), it.group(3), it.group(4))).toList());
     }
 
