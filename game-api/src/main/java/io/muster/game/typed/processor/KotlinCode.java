@@ -25,11 +25,11 @@ final class KotlinCode
     private static final Pattern GETTER = Pattern.compile("(?:access\\$)?get([^$]+)(?:\\$c?p)?");
 
     private final Path folder;
-    private final Map<String, List<Body>> bodies = new HashMap<>();
+    private final Map<String, List<MethodBody>> bodies = new HashMap<>();
     private final Map<String, String> codes = new HashMap<>();
 
     /** An instruction that names a member. */
-    private record Insn(String opcode, String owner, String name, String type)
+    private record Instruction(String opcode, String owner, String name, String type)
     {
         String text()
         {
@@ -44,7 +44,7 @@ final class KotlinCode
         }
     }
 
-    private record Body(boolean isInitializer, List<Insn> uses)
+    private record MethodBody(boolean isInitializer, List<Instruction> uses)
     {
     }
 
@@ -58,18 +58,18 @@ final class KotlinCode
     String of(final String className)
     {
         return codes.computeIfAbsent(className.replace('.', '/'), (type) -> bodiesOf(type).stream()
-            .flatMap((body) -> Stream.concat(body.uses.stream().map(Insn::text),
+            .flatMap((body) -> Stream.concat(body.uses.stream().map(Instruction::text),
             body.isInitializer ? Stream.empty() : callsOnFields(body.uses).stream()))
             .collect(Collectors.joining(";\n")));
     }
 
     /** After a method has read a mutable field, each call on an object of that kind counts as a call on the field. */
-    private List<String> callsOnFields(final List<Insn> uses)
+    private List<String> callsOnFields(final List<Instruction> uses)
     {
         final List<String> calls = new ArrayList<>();
         for (int i = 0; i < uses.size(); i++)
         {
-            final List<Insn> later = uses.subList(i + 1, uses.size());
+            final List<Instruction> later = uses.subList(i + 1, uses.size());
             mutableFieldsReadBy(uses.get(i)).forEach((field) -> later.stream()
                 .filter((it) -> it.owner.startsWith("java/util/") && kindOf(it.owner).equals(kindOf(field.type)))
                 .forEach((it) -> calls.add(field.name + "." + it.name + "()")));
@@ -77,15 +77,15 @@ final class KotlinCode
         return calls;
     }
 
-    private List<Insn> mutableFieldsReadBy(final Insn read)
+    private List<Instruction> mutableFieldsReadBy(final Instruction read)
     {
         final String name = read.opcode.startsWith("get") ? read.name : GETTER.matcher(read.name).replaceFirst("$1");
-        final List<Insn> fields = new ArrayList<>();
-        for (final Body body : bodiesOf(read.owner.replaceFirst("\\$.*", "")))
+        final List<Instruction> fields = new ArrayList<>();
+        for (final MethodBody body : bodiesOf(read.owner.replaceFirst("\\$.*", "")))
         {
             for (int i = 1; body.isInitializer && i < body.uses.size(); i++)
             {
-                final Insn use = body.uses.get(i);
+                final Instruction use = body.uses.get(i);
                 if (use.opcode.startsWith("put") && use.name.equalsIgnoreCase(name) &&
                     body.uses.get(i - 1).createsMutable())
                 {
@@ -103,7 +103,7 @@ final class KotlinCode
     }
 
     /** Returns none for a class that is not in the folder. @param type such as {@code games/Meta}. */
-    private List<Body> bodiesOf(final String type)
+    private List<MethodBody> bodiesOf(final String type)
     {
         return bodies.computeIfAbsent(type, (same) ->
         {
@@ -117,10 +117,10 @@ final class KotlinCode
     }
 
     /** The disassembler omits the owner of a class's own members, and gives a constructor the name of its class. */
-    private static Body bodyOf(final String member, final String type)
+    private static MethodBody bodyOf(final String member, final String type)
     {
-        return new Body(member.matches("(?s) *(static \\{}|(public |protected |private )?[\\w.$]+\\().*"),
-            USE.matcher(member).results().map((it) -> new Insn(
+        return new MethodBody(member.matches("(?s) *(static \\{}|(public |protected |private )?[\\w.$]+\\().*"),
+            USE.matcher(member).results().map((it) -> new Instruction(
                 it.group(1), Objects.requireNonNullElse(it.group(2), type), it.group(3), it.group(4))).toList());
     }
 
