@@ -34,7 +34,7 @@ record OutsideState(ProjectSources project, Findings findings)
         ElementFilter.typesIn(project.with(Service.class)).forEach(this::checkService);
         for (final Element game : project.with(Rules.class))
         {
-            changingStaticsOf(game, game).forEach((it) -> findings.unless(false, it, "all instances share the static " +
+            changingStaticsOf(game, game).forEach((it) -> reportChanging(it, "all instances share the static " +
                 Findings.nameOf(it) + ", and a snapshot lacks it; move it into the state"));
             checkTransients((TypeElement)game);
         }
@@ -59,9 +59,10 @@ record OutsideState(ProjectSources project, Findings findings)
             Findings.nameOf(it) + " too, and each node has its own" + remedy;
         final List<TypeElement> lineage = lineageOf(service).toList();
         lineage.stream().flatMap((it) -> changingStaticsOf(it, service))
-            .forEach((it) -> findings.unless(false, it, ofStatic.apply(it)));
-        ObjectCodecs.fieldsOf(service).forEach((it) -> findings.unless(
-            it.getModifiers().contains(Modifier.TRANSIENT) || !isChanging(it, service), it, "each call has a new " +
+            .forEach((it) -> reportChanging(it, ofStatic.apply(it)));
+        ObjectCodecs.fieldsOf(service).stream()
+            .filter((it) -> !it.getModifiers().contains(Modifier.TRANSIENT) && isChanging(it, service))
+            .forEach((it) -> reportChanging(it, "each call has a new " +
             Findings.nameOf(it) + remedy + ", or mark a mere buffer as transient"));
 
         final String code = project.codeOf(service);
@@ -72,6 +73,15 @@ record OutsideState(ProjectSources project, Findings findings)
         CLOCK_OR_DICE.matcher(code).results().limit(1).forEach((it) -> findings.warnUnless(false, service,
             service.getSimpleName() + " uses " + it.group() + ", so a repeated call and a replay differ; use" +
             " call.nowMs() or call.random()"));
+    }
+
+    /** {@link KotlinCode} only guesses which collection a method changes, and a guess must not stop a build. */
+    private void reportChanging(final Element field, final String sentence)
+    {
+        final boolean isGuessed =
+            field.getModifiers().contains(Modifier.FINAL) && FieldAccess.isKotlin(field.getEnclosingElement());
+        findings.unless(isGuessed, field, sentence);
+        findings.warnUnless(!isGuessed, field, sentence);
     }
 
     /** Returns a class with the classes and interfaces above it, except for those of the JDK. */

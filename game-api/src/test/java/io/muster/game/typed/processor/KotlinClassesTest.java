@@ -75,6 +75,24 @@ class KotlinClassesTest
         assertFalse(reads.matches("(?s).*(static| uses ).*"), reads);
     }
 
+    @Test
+    void shouldCompileAServiceThatCopiesFromItsTable() throws IOException
+    {
+        final String findings = process("""
+            }
+            @Metadata @io.muster.game.service.Service class Meta {
+                private static final java.util.Map<String, Long> PRICES = new java.util.HashMap<>();
+                private static int calls;
+                public Meta() { }
+                @io.muster.game.service.Callable public void buy(io.muster.game.service.Call call) {
+                    new java.util.HashMap<String, Long>().put("a", PRICES.get("a"));
+                }
+            """);
+
+        assertTrue(findings.lines().anyMatch((it) -> it.matches("error: .*Meta.calls.*")), findings);
+        assertFalse(findings.lines().anyMatch((it) -> it.matches("error: .*Meta.PRICES.*")), findings);
+    }
+
     private String process(final String property) throws IOException
     {
         final String classes = folder.resolve("classes").toString();
