@@ -19,8 +19,8 @@ final class BenchCertificate implements AutoCloseable
     private static final String PASSWORD = "changeit";
 
     private final Path folder = Files.createTempDirectory("muster-");
-    private final Path certFile = folder.resolve("tls.crt");
-    private final Path keyFile = folder.resolve("tls.key");
+    final Path certFile = folder.resolve("tls.crt");
+    final Path keyFile = folder.resolve("tls.key");
 
     BenchCertificate() throws IOException
     {

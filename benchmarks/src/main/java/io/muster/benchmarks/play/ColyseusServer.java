@@ -3,6 +3,7 @@ package io.muster.benchmarks.play;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.node.status.HttpCaller;
 
+import javax.net.ssl.SSLContext;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,6 +91,11 @@ final class ColyseusServer
         return builder(List.of(node.toString(), ARENA));
     }
 
+    ProcessBuilder command(final BenchCertificate tls)
+    {
+        return builder(List.of(node.toString(), ARENA, tls.certFile.toString(), tls.keyFile.toString()));
+    }
+
     /** Returns the command for the herd, without arguments. Parallel collections would cost more processor time. */
     ProcessBuilder herdCommand()
     {
@@ -110,11 +116,17 @@ final class ColyseusServer
 
     static URI reserve(final int port, final int room, final int seat) throws IOException
     {
-        final JsonNode reply = JSON.readTree(HttpCaller.of(RESERVE_TIMEOUT_MS).send(
-            "http://127.0.0.1:" + port + "/matchmake/joinOrCreate/arena",
+        return reserve(port, room, seat, null);
+    }
+
+    static URI reserve(final int port, final int room, final int seat, final SSLContext tlsOrNull) throws IOException
+    {
+        final String address = (tlsOrNull == null ? "" : "s") + "://127.0.0.1:" + port;
+        final JsonNode reply = JSON.readTree(HttpCaller.of(RESERVE_TIMEOUT_MS).withTrust(tlsOrNull).send(
+            "http" + address + "/matchmake/joinOrCreate/arena",
             Map.of("Content-Type", "application/json"),
             JSON.writeValueAsBytes(Map.of("room", "room-" + room, "seat", seat))).body());
-        return URI.create("ws://127.0.0.1:" + port + "/" + reply.path("processId").asText() + "/" +
+        return URI.create("ws" + address + "/" + reply.path("processId").asText() + "/" +
             reply.path("roomId").asText() + "?sessionId=" + reply.path("sessionId").asText());
     }
 }

@@ -109,7 +109,7 @@ final class LossyBenchmark
             settings.sessionNodes =
                 List.of(SessionNode.of("ws://" + LossyLink.FAR + ":" + node.spec().webSocketPort()));
             settings.datagrams = hasDatagrams;
-            try (ArenaClient client = new MusterArenaClient(settings, false))
+            try (ArenaClient client = new MusterArenaClient(settings, PlayServer.SERVE))
             {
                 play(key, title, client);
             }

@@ -16,9 +16,11 @@ import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.ProcessKind;
 
-import java.util.ArrayList;
-import java.util.List;
 import javax.net.ssl.SSLContext;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Connects players to Muster with the Java SDK. The first player of a room creates each round, and the others join it
@@ -32,12 +34,12 @@ final class MusterArenaClient implements ArenaClient
     private final Client client;
     private final boolean isTyped;
     private final String game;
-    private int disconnects;
+    private final Map<RefusalCode, Integer> disconnects = new EnumMap<>(RefusalCode.class);
 
-    MusterArenaClient(final ClientSettings settings, final boolean isTyped)
+    MusterArenaClient(final ClientSettings settings, final PlayServer server)
     {
-        this.isTyped = isTyped;
-        game = isTyped ? "typed-arena" : "arena";
+        isTyped = server == PlayServer.TYPED;
+        game = isTyped ? "typed-arena" : server == PlayServer.ENDLESS ? EndlessArena.NAME : "arena";
         settings.inputsMax = 10 * ArenaLoad.RATE; // A whole round: a stall is latency, and no loss.
         client = new Client(settings);
     }
@@ -53,8 +55,8 @@ final class MusterArenaClient implements ArenaClient
         return settings;
     }
 
-    /** Returns the number of lost connections. Their players have resumed. */
-    int disconnects()
+    /** Returns the number of lost connections for each reason. Their players have resumed. */
+    Map<RefusalCode, Integer> disconnects()
     {
         return disconnects;
     }
@@ -193,7 +195,7 @@ final class MusterArenaClient implements ArenaClient
         @Override
         public void onDisconnected(final Player player, final RefusalCode code, final String sentence)
         {
-            disconnects++;
+            disconnects.merge(code, 1, Integer::sum);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.muster.benchmarks.play;
 
+import io.muster.benchmarks.GameJarWriter;
 import io.muster.benchmarks.idle.TemporaryServer;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -10,6 +11,7 @@ import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.progress.ProgressLine;
 
+import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,9 +54,10 @@ final class PlayBenchmark
                 {
                     case MUSTER, STANDBY, TYPED -> runMuster(server, null);
                     case FRONT -> runMuster(server, tls);
-                    case COLYSEUS -> runColyseus(colyseus);
-                    case SERVE -> runServe(tls);
-                    case FLOOR -> runReference(server, FloorServer.command(), FloorServer::reserve);
+                    case COLYSEUS -> runColyseus(colyseus, null);
+                    case COLYSEUS_TLS -> runColyseus(colyseus, tls);
+                    case SERVE, ENDLESS -> runServe(server, tls);
+                    case FLOOR -> runReference(server, FloorServer.command(), FloorServer::reserve, null);
                     default -> runLoop(server);
                 }
             }
@@ -80,7 +83,7 @@ final class PlayBenchmark
             .with(ProcessKind.SESSION, "session.datagrams", String.valueOf(options.hasDatagrams()));
         settingsOf(tlsOrNull).forEach((name, value) -> plan.with(ProcessKind.SESSION, name, '"' + value + '"'));
         try (LocalCluster cluster = new LocalCluster(isFront ? plan.withFronts().optimizingFronts() : plan, true);
-            MusterArenaClient client = newClient(cluster, server == PlayServer.TYPED, tlsOrNull))
+            MusterArenaClient client = newClient(cluster, server, tlsOrNull))
         {
             cluster.start();
             final PlayMeasurement run = play(client, processes(cluster, ProcessKind.values()));
@@ -93,20 +96,29 @@ final class PlayBenchmark
     }
 
     /** All players have one address. */
-    private void runServe(final BenchCertificate tlsOrNull) throws IOException
+    private void runServe(final PlayServer kind, final BenchCertificate tlsOrNull) throws IOException
     {
         final List<String> settings = new ArrayList<>(List.of(
             "session.addressConnectionsMax=10000", LATE_MAX + "=0ms"));
         settingsOf(tlsOrNull).forEach((name, value) -> settings.add(name + "=" + value));
+        final Path folder = Files.createTempDirectory("muster-");
         try (TemporaryServer server = new TemporaryServer())
         {
+            if (kind == PlayServer.ENDLESS)
+            {
+                settings.add("game.jars=" + GameJarWriter.write(folder.resolve("arena.jar"), EndlessArena.class));
+            }
             final List<ProcessHandle> measured = List.of(ProcessHandle.of(server.start(settings)).orElseThrow());
-            try (MusterArenaClient client = newClient(server.cluster(), false, tlsOrNull))
+            try (MusterArenaClient client = newClient(server.cluster(), kind, tlsOrNull))
             {
                 final PlayMeasurement run = play(client, measured);
-                report.add(PlayServer.SERVE, run, run.coresOf(measured));
+                report.add(kind, run, run.coresOf(measured));
                 addChecks(client, server.cluster());
             }
+        }
+        finally
+        {
+            FileTrees.delete(folder);
         }
     }
 
@@ -116,15 +128,15 @@ final class PlayBenchmark
     }
 
     private MusterArenaClient newClient(
-        final LocalCluster cluster, final boolean isTyped, final BenchCertificate tlsOrNull) throws IOException
+        final LocalCluster cluster, final PlayServer server, final BenchCertificate tlsOrNull) throws IOException
     {
         return new MusterArenaClient(MusterArenaClient.settingsOf(
-            cluster, tlsOrNull == null ? null : tlsOrNull.trust(), options.hasDatagrams()), isTyped);
+            cluster, tlsOrNull == null ? null : tlsOrNull.trust(), options.hasDatagrams()), server);
     }
 
     private void addChecks(final MusterArenaClient client, final LocalCluster cluster)
     {
-        report.require(client.disconnects() == 0, "players lost " + client.disconnects() + " connections");
+        report.require(client.disconnects().isEmpty(), "players lost connections: " + client.disconnects());
         report.require(!options.hasDatagrams() || sum(cluster, "udp_players") > 0, "nobody played over UDP");
         report.addCapture(sum(cluster, "capture_messages_total"), sum(cluster, "capture_dropped_total"),
             sum(cluster, "capture_suspended") > 0);
@@ -135,7 +147,7 @@ final class PlayBenchmark
         final Path captureDir = Files.createTempDirectory("muster-");
         try
         {
-            runReference(server, LoopServer.command(server, captureDir), FloorServer::reserve);
+            runReference(server, LoopServer.command(server, captureDir), FloorServer::reserve, null);
         }
         finally
         {
@@ -155,7 +167,7 @@ final class PlayBenchmark
             () -> new CodedException(ErrorCode.LOAD_ENDED, node + " does not reply")).number(counter)).sum();
     }
 
-    private void runColyseus(final ColyseusServer colyseus) throws IOException
+    private void runColyseus(final ColyseusServer colyseus, final BenchCertificate tlsOrNull) throws IOException
     {
         try
         {
@@ -167,16 +179,23 @@ final class PlayBenchmark
             report.note("Colyseus is skipped: " + ex.getMessage());
             return;
         }
-        runReference(PlayServer.COLYSEUS, colyseus.command(), ColyseusServer::reserve);
+        if (tlsOrNull == null)
+        {
+            runReference(PlayServer.COLYSEUS, colyseus.command(), ColyseusServer::reserve, null);
+            return;
+        }
+        final SSLContext trust = tlsOrNull.trust();
+        runReference(PlayServer.COLYSEUS_TLS, colyseus.command(tlsOrNull),
+            (port, room, seat) -> ColyseusServer.reserve(port, room, seat, trust), trust);
     }
 
     private void runReference(
-        final PlayServer server, final ProcessBuilder command, final ReferenceArenaClient.SeatReservation reservation)
-        throws IOException
+        final PlayServer server, final ProcessBuilder command, final ReferenceArenaClient.SeatReservation reservation,
+        final SSLContext trustOrNull) throws IOException
     {
         final Process process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        try (ArenaClient client =
-            new ReferenceArenaClient("127.0.0.1", awaitPort(process), reservation, server.has(PlayServer.LOOP)))
+        try (ArenaClient client = new ReferenceArenaClient(
+            "127.0.0.1", awaitPort(process), reservation, server.has(PlayServer.LOOP)).secure(trustOrNull))
         {
             final List<ProcessHandle> measured = List.of(process.toHandle());
             final PlayMeasurement run = play(client, measured);

@@ -56,6 +56,7 @@ public final class PlayCommand implements MusterCommand
         defaultValue = "muster,colyseus,floor",
         description = "the servers that run, in this order; standby is muster with a standby for each instance, " +
             "typed is muster with the typed arena, front has two front nodes, and serve is one process. " +
+            "endless is serve with the work of Colyseus: no end of a round, and no events. " +
             "loop is a bare server that wakes only for ticks; checked, numbered, kept, captured, selected and " +
             "handed each add a duty to it")
     private List<PlayServer> servers;
@@ -71,7 +72,7 @@ public final class PlayCommand implements MusterCommand
     @Option(names = "--standbys", description = "on front, each instance has a standby")
     private boolean hasStandbys;
 
-    @Option(names = "--tls", description = "front and serve encrypt; the other servers do not")
+    @Option(names = "--tls", description = "front, serve and endless encrypt, and colyseus-tls follows colyseus")
     private boolean hasTls;
 
     @Option(names = "--datagrams", description = "the players of Muster play over UDP")
@@ -135,6 +136,11 @@ public final class PlayCommand implements MusterCommand
         if (isLossy)
         {
             return runLossy(colyseus, options);
+        }
+        require(hasTls || !servers.contains(PlayServer.COLYSEUS_TLS), "colyseus-tls needs --tls");
+        if (hasTls && servers.contains(PlayServer.COLYSEUS))
+        {
+            servers.add(servers.indexOf(PlayServer.COLYSEUS) + 1, PlayServer.COLYSEUS_TLS);
         }
         final PlayReport report = new PlayBenchmark(players, options).run(servers, colyseus);
         for (final PlayServer server : isCapacity ? servers.stream().distinct().toList() : List.<PlayServer>of())

@@ -48,7 +48,8 @@ final class PlayReport
         require(run.inputsLost() == 0, server + " lost " + run.inputsLost() + " inputs");
         require(run.packetsPerSecond() >= PACKET_SHARE_MIN * plannedPerSecond,
             server + " carried " + Math.round(run.packetsPerSecond()) + " of " + plannedPerSecond + " packets/s");
-        Stream.of(PlayServer.MUSTER, PlayServer.FRONT, PlayServer.SERVE).forEach(this::compareWithColyseus);
+        Stream.of(PlayServer.MUSTER, PlayServer.FRONT, PlayServer.SERVE, PlayServer.ENDLESS)
+            .forEach(this::compareWithColyseus);
         if (has(PlayServer.MUSTER) && has(PlayServer.FLOOR))
         {
             put("ratioToFloor", number(COST) / number(PlayServer.FLOOR.key(COST)));
@@ -66,6 +67,10 @@ final class PlayReport
             put(server.key("ratioToColyseus"), number(server.key(COST)) / number("colyseusUsPerPacket"));
             put(server.key("p50AboveColyseusMs"), number(server.key("p50Ms")) - number("colyseusP50Ms"));
             put(server.key("p99RatioToColyseus"), number(server.key("p99Ms")) / number("colyseusP99Ms"));
+        }
+        if (has(server) && server != PlayServer.MUSTER && has(PlayServer.COLYSEUS_TLS))
+        {
+            put(server.key("tlsRatioToColyseus"), number(server.key(COST)) / number("colyseusTlsUsPerPacket"));
         }
     }
 
@@ -139,6 +144,8 @@ final class PlayReport
         printRatio(out, "ratioToFloor", "", "the floor");
         printRatio(out, "frontRatioToColyseus", " on front nodes", "Colyseus");
         printRatio(out, "serveRatioToColyseus", " on serve", "Colyseus");
+        printRatio(out, "endlessRatioToColyseus", " of endless rounds", "Colyseus");
+        printRatio(out, "serveTlsRatioToColyseus", " on serve", "Colyseus with TLS");
         if (json.has("typedRatio"))
         {
             out.printf(Locale.ROOT, "A packet of the typed arena costs %.2f times as much.%n", number("typedRatio"));

@@ -4,11 +4,13 @@ import java.util.Locale;
 
 /**
  * The servers that are compared. STANDBY is Muster with a standby for each instance, TYPED with the typed arena, and
- * SERVE in one process. Those from LOOP on are a {@link LoopServer}, and each adds one duty to the one before it.
+ * SERVE in one process. ENDLESS is SERVE with the {@link EndlessArena}.
+ * Those from LOOP on are a {@link LoopServer}, and each adds one duty to the one before it.
  */
 enum PlayServer
 {
-    MUSTER, STANDBY, TYPED, FRONT, SERVE, COLYSEUS, FLOOR, LOOP, CHECKED, NUMBERED, KEPT, CAPTURED, SELECTED, HANDED;
+    MUSTER, STANDBY, TYPED, FRONT, SERVE, ENDLESS, COLYSEUS, COLYSEUS_TLS, FLOOR,
+    LOOP, CHECKED, NUMBERED, KEPT, CAPTURED, SELECTED, HANDED;
 
     /** True if this loop does what another loop has added. */
     boolean has(final PlayServer duty)
@@ -19,12 +21,13 @@ enum PlayServer
     /** Returns the JSON key of a figure, such as {@code p99Ms} for Muster and {@code floorP99Ms} for the floor. */
     String key(final String figure)
     {
-        return this == MUSTER ? figure : toString() + Character.toUpperCase(figure.charAt(0)) + figure.substring(1);
+        return this == MUSTER ? figure :
+            toString().replace("-tls", "Tls") + Character.toUpperCase(figure.charAt(0)) + figure.substring(1);
     }
 
     @Override
     public String toString()
     {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -11,6 +11,7 @@ import io.muster.node.error.ErrorCode;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
+import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -50,6 +51,7 @@ final class ReferenceArenaClient implements ArenaClient
     private final Selector selector;
     private final ByteBuffer receiveBytes = ByteBuffer.allocateDirect(4 * Connection.FRAME_BYTES_MAX);
     private final List<Connection> connections = new ArrayList<>();
+    private SSLContext tlsOrNull;
 
     ReferenceArenaClient(final String host, final int port, final SeatReservation reservation, final boolean isLoop)
         throws IOException
@@ -61,6 +63,12 @@ final class ReferenceArenaClient implements ArenaClient
         selector = Selector.open();
     }
 
+    ReferenceArenaClient secure(final SSLContext trustOrNull)
+    {
+        tlsOrNull = trustOrNull;
+        return this;
+    }
+
     @Override
     public void openRoom(final int room, final List<ArenaPlayer> players) throws IOException
     {
@@ -68,6 +76,7 @@ final class ReferenceArenaClient implements ArenaClient
         {
             final Connection connection = new SeatConnection(players.get(seat), seat).connection;
             connections.add(connection);
+            connection.secure(tlsOrNull);
             connection.webSocket(reservation.reserve(port, room, seat));
             connection.open(new InetSocketAddress(host, port), selector);
         }

@@ -1,8 +1,8 @@
 package io.muster.benchmarks.store;
 
+import io.muster.benchmarks.GameJarWriter;
 import io.muster.client.Player;
 import io.muster.codecs.world.SlotTable;
-import io.muster.game.GameType;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.ClusterPlan;
@@ -13,15 +13,11 @@ import io.muster.operations.progress.ProgressLine;
 import org.HdrHistogram.Histogram;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 
 /** Measures logins, joins and the memory of one world node, in a cluster whose processes are those of {@code up}. */
 final class WorldBenchmark
@@ -64,7 +60,8 @@ final class WorldBenchmark
     WorldResult run(final Path directory) throws IOException
     {
         progress.begin("starting a cluster");
-        final String jar = writeGameJar(directory.resolve("join-game.jar")).toString();
+        final String jar = GameJarWriter.write(
+            directory.resolve("join-game.jar"), JoinGame.PlainType.class, JoinGame.LoadingType.class).toString();
         final ClusterPlan plan = ClusterPlan.temporary().storing().games(jar);
         try (LocalCluster cluster = new LocalCluster(plan, true))
         {
@@ -86,26 +83,6 @@ final class WorldBenchmark
                     loadingJoinNs, players.failures(), players.firstFailure());
             }
         }
-    }
-
-    private static Path writeGameJar(final Path file) throws IOException
-    {
-        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file)))
-        {
-            for (final Class<?> type : JoinGame.class.getNestMembers())
-            {
-                final String name = type.getName().replace('.', '/') + ".class";
-                jar.putNextEntry(new JarEntry(name));
-                try (InputStream bytes = type.getResourceAsStream("/" + name))
-                {
-                    bytes.transferTo(jar);
-                }
-            }
-            jar.putNextEntry(new JarEntry("META-INF/services/" + GameType.class.getName()));
-            jar.write((JoinGame.PlainType.class.getName() + "\n" + JoinGame.LoadingType.class.getName())
-                .getBytes(StandardCharsets.UTF_8));
-        }
-        return file;
     }
 
     private void measure(final AccountPlayers players)

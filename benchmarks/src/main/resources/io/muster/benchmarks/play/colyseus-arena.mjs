@@ -1,5 +1,8 @@
 // The sample arena on Colyseus, with the layout of ArenaMove and ArenaState and a round that never ends.
 // The process prints its port, and ends when its standard input is closed.
+// With the files of a certificate and its key as arguments, the server encrypts.
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:https';
 import { Room, Server } from '@colyseus/core';
 import { WebSocketTransport } from '@colyseus/ws-transport';
 
@@ -44,7 +47,8 @@ class Arena extends Room {
 }
 
 process.stdin.on('end', () => process.exit(0)).resume();
-const transport = new WebSocketTransport({});
+const [cert, key] = process.argv.slice(2).map((file) => readFileSync(file));
+const transport = new WebSocketTransport(cert ? { server: createServer({ cert, key }) } : {});
 const server = new Server({ transport, greet: false });
 server.define('arena', Arena).filterBy(['room']);
 await server.listen(0, process.env.ARENA_HOST ?? '127.0.0.1');
