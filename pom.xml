@@ -54,6 +54,8 @@
         <chronicle-queue.version>2026.4</chronicle-queue.version>
         <!-- Modules of Chronicle Queue require different versions; this is the newest. -->
         <chronicle-core.version>2026.5</chronicle-core.version>
+        <!-- Closed captures: a tenth of the processor time of the JDK's Deflater, and smaller files. -->
+        <zstd.version>1.5.7-28</zstd.version>
         <!-- Players' connections: the field's standard event loop, WebSocket and TLS in one. -->
         <netty.version>4.2.18.Final</netty.version>
         <!-- The admin API: routes and checks requests by its OpenAPI document, on the Netty that is here already.
@@ -225,6 +227,11 @@
                 <groupId>uk.co.real-logic</groupId>
                 <artifactId>sbe-tool</artifactId>
                 <version>${sbe.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.github.luben</groupId>
+                <artifactId>zstd-jni</artifactId>
+                <version>${zstd.version}</version>
             </dependency>
             <dependency>
                 <groupId>net.openhft</groupId>

@@ -36,6 +36,11 @@
             <groupId>io.netty</groupId>
             <artifactId>netty-handler</artifactId>
         </dependency>
+        <!-- TLS for players, in the version of Netty's BOM. A platform without this native library uses the JDK's. -->
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-tcnative-boringssl-static</artifactId>
+        </dependency>
         <!-- WebTransport. A platform without the native library serves browsers over WebSocket alone. -->
         <dependency>
             <groupId>io.netty</groupId>

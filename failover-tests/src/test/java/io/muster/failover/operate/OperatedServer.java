@@ -25,8 +25,21 @@ final class OperatedServer implements AutoCloseable
     /** Starts the server with patient timeouts, and does not wait for it. */
     OperatedServer start(final String options)
     {
-        process = operator.start("serve --set " + String.join(" --set ", Operator.PATIENT) + " " + options);
+        process = operator.start(serve(options));
         return this;
+    }
+
+    /** Starts the server with a further flag of its JVM. */
+    OperatedServer start(final String jvmFlag, final String options)
+    {
+        process = MusterProcess.start(
+            operator.folder(), MusterProcess.inShell("export JDK_JAVA_OPTIONS=" + jvmFlag, serve(options).split(" ")));
+        return this;
+    }
+
+    private static String serve(final String options)
+    {
+        return "serve --set " + String.join(" --set ", Operator.PATIENT) + " " + options;
     }
 
     OperatedServer awaitReady()

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -168,16 +170,19 @@ class ServeIT
         }
     }
 
-    @Test
-    void shouldEncryptThePublicPort() throws IOException
+    @ParameterizedTest
+    @CsvSource({ "false, by BoringSSL", "true, by the JDK" })
+    void shouldEncryptThePublicPort(final boolean lacksLibrary, final String library) throws IOException
     {
         MusterProcess.assumeInstalled("openssl");
         assertEquals(0, MusterProcess.start(folder, List.of(("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=a " +
             "-addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out cert.pem").split(" ")))
             .awaitEnd(60).exitStatus());
         Files.writeString(Files.createDirectories(folder.resolve("page")).resolve("index.html"), "the page");
-        server.start(options + " --set server.pageDir=page --set session.tlsCertFile=cert.pem" +
-            " --set session.tlsKeyFile=key.pem").awaitReady();
+        server.start("-Dio.netty.handler.ssl.noOpenSsl=" + lacksLibrary, options + " --set server.pageDir=page" +
+            " --set session.tlsCertFile=cert.pem --set session.tlsKeyFile=key.pem").awaitReady();
+        final String status = operator.execute("status").text();
+        assertTrue(status.contains(library), status);
 
         final HttpCaller https = HTTP.withTrust(PemFile.trusting("test", folder.resolve("cert.pem")));
         final String address = "://127.0.0.1:" + ports.port(PUBLIC) + "/";

@@ -1,5 +1,8 @@
 package io.muster.node.capture;
 
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.muster.node.disk.DurableFiles;
 
 import java.io.IOException;
@@ -11,13 +14,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A closed file of a capture as a ZIP archive. Each entry has the next block of the file, so a reader can go to any
- * offset, and damage costs one block. {@code unzip -p} gives the original file.
+ * A closed file of a capture as a ZIP archive. Each entry has the next block of the file as a frame of Zstandard, so a
+ * reader can go to any offset, and damage costs one block. {@code unzip -p | zstd -d} gives the original file.
  */
 final class CompressedFile implements AutoCloseable
 {
@@ -30,12 +34,14 @@ final class CompressedFile implements AutoCloseable
     private final ZipFile zip;
     private final List<? extends ZipEntry> blocks;
     private final byte[] block = new byte[BLOCK_BYTES];
+    private final long size;
     private int loaded = -1;
 
     CompressedFile(final Path path) throws IOException
     {
         zip = new ZipFile(path.toFile());
         blocks = zip.stream().toList();
+        size = blocks.isEmpty() ? 0 : (blocks.size() - 1L) * BLOCK_BYTES + load(blocks.size() - 1);
     }
 
     /** Returns the name that a file has after its compression. */
@@ -71,25 +77,30 @@ final class CompressedFile implements AutoCloseable
 
     private static void write(final Path plain, final OutputStream to) throws IOException
     {
-        try (InputStream in = Files.newInputStream(plain))
+        try (InputStream in = Files.newInputStream(plain); ZstdCompressCtx zstd = new ZstdCompressCtx().setLevel(1))
         {
             final ZipOutputStream out = new ZipOutputStream(to);
             final byte[] bytes = new byte[BLOCK_BYTES];
+            final byte[] frame = new byte[(int)Zstd.compressBound(BLOCK_BYTES)];
+            out.setLevel(Deflater.NO_COMPRESSION);
             for (int number = 0, length; (length = in.readNBytes(bytes, 0, BLOCK_BYTES)) > 0; number++)
             {
-                out.putNextEntry(new ZipEntry(String.valueOf(number)));
-                out.write(bytes, 0, length);
+                out.putNextEntry(new ZipEntry(number + ".zst"));
+                out.write(frame, 0, zstd.compressByteArray(frame, 0, frame.length, bytes, 0, length));
             }
             out.finish();
             out.flush();
+        }
+        catch (final LinkageError ex)
+        {
+            throw new IOException("the native library of Zstandard does not load", ex);
         }
     }
 
     /** Returns the length of the original file. */
     long size()
     {
-        return blocks.isEmpty() ? 0 : (blocks.size() - 1L) * BLOCK_BYTES +
-            Math.max(0, Math.min(BLOCK_BYTES, blocks.get(blocks.size() - 1).getSize()));
+        return size;
     }
 
     /** Reads as {@link java.nio.channels.FileChannel#read(ByteBuffer, long)} would in the original file. */
@@ -99,27 +110,29 @@ final class CompressedFile implements AutoCloseable
         {
             return -1;
         }
-        load((int)(place / BLOCK_BYTES));
+        if (place / BLOCK_BYTES != loaded)
+        {
+            load((int)(place / BLOCK_BYTES));
+        }
         final int offset = (int)(place % BLOCK_BYTES);
         final int length = (int)Math.min(Math.min(into.remaining(), BLOCK_BYTES - offset), size() - place);
         into.put(block, offset, length);
         return length;
     }
 
-    private void load(final int number)
+    /** Returns the length of the block. A damaged block counts as full. */
+    private int load(final int number)
     {
-        if (number != loaded)
+        loaded = number;
+        Arrays.fill(block, DAMAGED);
+        try (InputStream in = new ZstdInputStreamNoFinalizer(zip.getInputStream(blocks.get(number))))
         {
-            loaded = number;
-            Arrays.fill(block, DAMAGED);
-            try (InputStream in = zip.getInputStream(blocks.get(number)))
-            {
-                in.readNBytes(block, 0, BLOCK_BYTES);
-            }
-            catch (final IOException damaged)
-            {
-                // The checksums of the batches show how much of the block is left.
-            }
+            return in.readNBytes(block, 0, BLOCK_BYTES);
+        }
+        catch (final IOException damaged)
+        {
+            // The checksums of the batches show how much of the block is left.
+            return BLOCK_BYTES;
         }
     }
 

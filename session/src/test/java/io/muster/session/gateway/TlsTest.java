@@ -4,14 +4,20 @@ import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SessionNodesDecoder;
 import io.muster.node.error.CodedException;
+import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.PlayerFrameEncoder;
 import io.muster.session.ReceivedMessage;
 import io.muster.session.SessionFixture;
 import io.muster.session.tls.TestCertificate;
+import io.muster.session.tls.TlsContextFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -20,9 +26,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -44,6 +49,31 @@ class TlsTest
         certFile = Files.writeString(directory.resolve("cert.pem"), certificate.cert());
         keyFile = Files.writeString(directory.resolve("key.pem"), certificate.key());
         trusting = certificate.trusting();
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "EC, by BoringSSL", "RSA, by BoringSSL", "Ed25519, by the JDK" })
+    void shouldShakeHandsWithEachKindOfKey(final String algorithm, final String library) throws Exception
+    {
+        final TestCertificate certificate = TestCertificate.create(directory, algorithm);
+        final Path file = Files.writeString(directory.resolve(algorithm), certificate.cert() + certificate.key());
+        final String fact = TlsContextFactory.describe(
+            new CertificateWatcher<>(file, file, TlsContextFactory::context, (warning) -> {}).context());
+        assertTrue(fact.startsWith(library), fact);
+
+        try (SessionFixture fixture =
+            new SessionFixture("session.tlsCertFile", file.toString(), "session.tlsKeyFile", file.toString()))
+        {
+            for (final String protocol : List.of("TLSv1.3", "TLSv1.2"))
+            {
+                try (SSLSocket socket = (SSLSocket)certificate.trusting().getSocketFactory()
+                    .createSocket("127.0.0.1", fixture.gateway.tcpPort()))
+                {
+                    socket.setEnabledProtocols(new String[]{ protocol });
+                    assertEquals(protocol, socket.getSession().getProtocol());
+                }
+            }
+        }
     }
 
     @Test
