@@ -28,7 +28,8 @@ final class EntitiesBenchmark
     private static final String COST = "usPerTick";
 
     /** As for an installed game node. The flags of {@code up} would turn off the optimizing compiler. */
-    private static final List<String> JVM_FLAGS = List.of("-Xmx1024m", "-XX:+UseG1GC");
+    private static final List<String> JVM_FLAGS =
+        List.of("-Xmx1024m", "-XX:+UseG1GC", "-XX:FreqInlineSize=100", "-XX:InlineSmallCode=500");
 
     private final ObjectNode json = JSON.createObjectNode();
     private final List<String> rows = new ArrayList<>();

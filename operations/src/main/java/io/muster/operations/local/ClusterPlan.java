@@ -250,7 +250,7 @@ public final class ClusterPlan
     /** Gives front processes the optimizing compiler, as in production. It makes their first minutes more costly. */
     public ClusterPlan optimizingFronts()
     {
-        frontFlags = List.of("-XX:TieredStopAtLevel=4");
+        frontFlags = List.of("-XX:TieredStopAtLevel=4", "-XX:FreqInlineSize=100", "-XX:InlineSmallCode=500");
         return this;
     }
 
