@@ -36,6 +36,10 @@ final class WebSocketDecoder extends WebSocket13FrameDecoder
         this.loop = loop;
         this.connection = connection;
         frameBytesMax = config.maxFramePayloadLength();
+        // The reads of a backlog end inside frames. Netty would keep the decoded frames of up to 16 reads, which count
+        // as an incomplete message: a node that is behind would then close its players for want of memory.
+        setCumulator((allocator, kept, in) ->
+            MERGE_CUMULATOR.cumulate(allocator, kept.refCnt() == 1 ? kept.discardReadBytes() : kept, in));
     }
 
     /** Returns the memory of a frame that is not complete yet. */

@@ -56,6 +56,26 @@ class WebSocketTest
         fixture.close();
     }
 
+    /** The frames have an odd length, so no read of the backlog ends between two frames. */
+    @Test
+    void shouldCountOnlyTheIncompleteFrameOfABacklogAsMemory() throws IOException
+    {
+        final byte[] message = PlayerFrameEncoder.input(1, 1, 0, 41);
+        final ByteBuffer frames = ByteBuffer.allocate(200 * (6 + message.length));
+        while (frames.hasRemaining())
+        {
+            frames.put((byte)0x82).put((byte)(0x80 + message.length)).putInt(0).put(message);
+        }
+        try (Socket socket = rawSocket())
+        {
+            socket.getOutputStream().write(frames.array(), 0, frames.capacity() - 1);
+            fixture.await(() -> fixture.count("frames_sent_total") == 199);
+
+            fixture.await(() -> fixture.count("buffered_bytes") <= 4_096);
+            assertEquals(1, fixture.count("connections"));
+        }
+    }
+
     @Test
     void shouldCarryTheSameMessagesAsTcp()
     {
