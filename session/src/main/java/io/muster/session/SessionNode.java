@@ -38,6 +38,7 @@ import io.muster.session.gateway.GatewaySettings;
 import io.muster.session.gateway.WebSite;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.SessionNodeList;
+import io.muster.session.tls.TlsContextFactory;
 import io.muster.session.version.PublicFileSource;
 import io.muster.session.version.PublicFiles;
 import io.netty.handler.ssl.SslContext;
@@ -106,6 +107,7 @@ public final class SessionNode implements Node
             session.gateway.certificate(SessionNode::warn, expectsRenewals);
         certificate.reportTo(alerts);
         alerts.watchFact("certificate", certificate::validity);
+        alerts.watchFact("encryption", () -> TlsContextFactory.describe(certificate.context()));
         final LocalPeers local = threadSource.localPeers();
         local.setSessionNodeId(node.nodeId);
         final Gateway gateway = startGateway(certificate, threads, local.pace, onFailure);
@@ -119,7 +121,8 @@ public final class SessionNode implements Node
             session,
             new CycleClock(RunClock.INSTANCE, SystemEpochClock.INSTANCE),
             gateway.rings(),
-            new AeronBackend(node, link, aeron, registration, local, counters, capture.createRing()),
+            new AeronBackend(node, link, aeron, registration, local, counters, capture.createRing())
+                .limitedBy(gateway.rings().outbound()::hasRoom),
             new SessionNodeList(node.nodeId, address),
             keys,
             new SessionCounters(counters, gateway.refusals()));

@@ -5,6 +5,7 @@ import io.muster.failover.simulation.fault.SimulationPlan.PlannedStep;
 import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.log.SimulatedMember;
 import io.muster.failover.simulation.model.ModelNode;
+import io.muster.failover.simulation.node.SimulatedGameNode;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.failover.simulation.runtime.SimulatedFault;
@@ -59,6 +60,20 @@ class SimulationTest
         assertNull(failure, () -> failure.sentence() + "\n" + failure.command() + "\n" + failure.state());
 
         return simulation;
+    }
+
+    @Test
+    void shouldLoseNothingWhileSaturatedNodesHoldTheirTicks()
+    {
+        for (long seed = 1; seed <= SEEDS; seed++)
+        {
+            final Simulation simulation = Simulation.of(seed, STEPS);
+            final SimulatedWorld world = simulation.world();
+            world.nodes().stream().filter(SimulatedGameNode.class::isInstance)
+                .forEach((node) -> ((SimulatedGameNode)node).saturateWhile(() -> world.nowMs() % 400 < 300));
+
+            assertTrue(run(simulation, seed, STEPS).counters().inputs() > 0, "no game has received an input");
+        }
     }
 
     @Test

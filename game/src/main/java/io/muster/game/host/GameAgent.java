@@ -28,13 +28,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * The duty cycle of the game agent. It alone communicates with the master and the session nodes, on behalf of the
  * workers.
  * <p>
- * While the link's window is full, the workers' commands stay in their ring buffers. Packets to players are dropped
- * when they cannot be sent at once: the worker retains outputs until they are acknowledged.
+ * While the link's window is full, the workers' commands stay in their ring buffers. So do their packets while a
+ * session node of this process is behind. Packets to other processes are dropped when they cannot be sent at once: the
+ * worker retains outputs until they are acknowledged.
  */
 public final class GameAgent implements Agent
 {
     private static final int COMMAND_LIMIT = 64;
     private static final int PACKET_LIMIT = 256;
+    /** More than a session agent on the same thread forwards in a cycle, or its packets would pile up. */
+    private static final int RECEIVED_LIMIT = 1_024;
     /** The time that a drain waits for the spool after the last instance has ended. */
     private static final long SPOOL_WAIT_NS = TimeUnit.SECONDS.toNanos(30);
 
@@ -59,6 +62,7 @@ public final class GameAgent implements Agent
     private final EventSender events;
     private final ControlledMessageHandler toMaster = this::onCommand;
     private final MessageHandler toPlayers = this::onPacket;
+    private final ControlledMessageHandler fromWorker = this::onWorkerPacket;
     /** The instance whose game ends the node, until the master is told. */
     private final AtomicLong fatalInstanceId = new AtomicLong();
     /** The worker whose commands are being read. */
@@ -178,7 +182,7 @@ public final class GameAgent implements Agent
         {
             commands.acceptInstances(false);
             commands.send(master);
-            return master.poll(nowNs) + players.poll(packets, PACKET_LIMIT) + sendToWorld(nowNs);
+            return master.poll(nowNs) + players.poll(packets, RECEIVED_LIMIT) + sendToWorld(nowNs);
         }
         counters.masterLate.setRelease(master.isLate(nowNs) ? 1 : 0);
         watchdog.check(nowNs);
@@ -186,7 +190,7 @@ public final class GameAgent implements Agent
         commands.versions.poll(nowNs);
         longPackets.poll(nowNs);
         return services.poll(nowNs, toWorld) + sendCommands(nowNs) + workers.sendWaiting() + master.poll(nowNs) +
-            players.poll(packets, PACKET_LIMIT) + sendPackets() + sendToWorld(nowNs) +
+            players.poll(packets, RECEIVED_LIMIT) + sendPackets() + sendToWorld(nowNs) +
             (stop.hasBegun() ? 0 : resume.poll(master, nowNs)) +
             stop.poll(master, maySaveGames(), nowNs);
     }
@@ -256,9 +260,19 @@ public final class GameAgent implements Agent
         int sent = 0;
         for (int i = 0; i < workers.count(); i++)
         {
-            sent += workers.at(i).channel.toPlayers().read(toPlayers, PACKET_LIMIT);
+            sent += workers.at(i).channel.toPlayers().controlledRead(fromWorker, PACKET_LIMIT);
         }
         return sent;
+    }
+
+    private Action onWorkerPacket(final int nodeId, final DirectBuffer buffer, final int index, final int length)
+    {
+        if (!players.hasRoom(nodeId))
+        {
+            return Action.ABORT;
+        }
+        players.offer(nodeId, buffer, index, length);
+        return Action.CONTINUE;
     }
 
     private void onPacket(final int nodeId, final DirectBuffer buffer, final int index, final int length)

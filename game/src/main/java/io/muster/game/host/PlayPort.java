@@ -26,6 +26,12 @@ public interface PlayPort extends AutoCloseable
     /** As {@link PlayPeers#offer}: a packet that cannot be sent now is counted and dropped. */
     boolean offer(int nodeId, DirectBuffer buffer, int offset, int length);
 
+    /** As {@link PlayPeers#hasRoom}. */
+    default boolean hasRoom(final int nodeId)
+    {
+        return true;
+    }
+
     /** As {@link PlayPeers#poll}. */
     int poll(FragmentHandler handler, int fragmentLimit);
 
@@ -60,6 +66,12 @@ public interface PlayPort extends AutoCloseable
             public boolean offer(final int nodeId, final DirectBuffer buffer, final int offset, final int length)
             {
                 return peers.offer(nodeId, buffer, offset, length);
+            }
+
+            @Override
+            public boolean hasRoom(final int nodeId)
+            {
+                return peers.hasRoom(nodeId);
             }
 
             @Override

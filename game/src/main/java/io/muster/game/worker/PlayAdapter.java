@@ -20,7 +20,8 @@ import java.nio.ByteOrder;
 /** Passes the packets of session nodes to the instances of one worker, and those of game nodes to its standbys. */
 final class PlayAdapter implements MessageHandler
 {
-    private static final int PACKET_LIMIT = 256;
+    /** The inputs of thousands of players, since a saturated worker reads only once for each group of ticks. */
+    private static final int PACKET_LIMIT = 8_192;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AttachSeatDecoder attachSeat = new AttachSeatDecoder();

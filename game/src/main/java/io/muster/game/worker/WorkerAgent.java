@@ -120,7 +120,7 @@ public final class WorkerAgent implements Agent
     {
         final long nowNs = clock.nanoTime();
         final long untilTickNs = pace.waitNs(planTick(nowNs));
-        if (fromMaster.isLoading() || toMaster.isWaiting() || hasUrgent())
+        if (fromMaster.isLoading() || toMaster.isWaiting() || hasUrgent() || pace.holdsTicks())
         {
             return POLL_NS;
         }
@@ -184,8 +184,9 @@ public final class WorkerAgent implements Agent
 
     private int tick(final long nowNs, final long clearedNs)
     {
+        final boolean isHeld = pace.holdsTicks();
         int ticked = 0;
-        for (int i = 0; i < wheels.all.size(); i++)
+        for (int i = 0; i < wheels.all.size() && !isHeld; i++)
         {
             final TickWheel wheel = wheels.all.get(i);
             final int now = wheel.tickDueSlot(nowNs, clearedNs, instances);

@@ -16,6 +16,7 @@ final class FakeSessionNodes implements PlayPort
     final List<String> connections = new ArrayList<>();
     MessageHandler listener;
     boolean isClosed;
+    boolean isFull;
 
     private final Header header = new Header(0, 16);
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[DataHeaderFlyweight.HEADER_LENGTH]);
@@ -51,6 +52,12 @@ final class FakeSessionNodes implements PlayPort
     {
         listener.onMessage(nodeId, (UnsafeBuffer)buffer, offset, length);
         return true;
+    }
+
+    @Override
+    public boolean hasRoom(final int nodeId)
+    {
+        return !isFull;
     }
 
     @Override

@@ -28,6 +28,24 @@ class FrontWorkerTest
     private final WorkerFixture fixture = new WorkerFixture(WorkerFixture.LIMITS, new TypedArenaType());
 
     @Test
+    void shouldKeepInputsAndRunNoTickWhileItsSessionNodeIsBehind()
+    {
+        final LocalPeers local = new LocalPeers();
+        fixture.worker.join(local);
+        seat("parrot");
+        local.pace.setSessionBehind(() -> true);
+        fixture.input(INSTANCE, ADA, 1, 0, new byte[]{ 'e' });
+
+        fixture.advance(500);
+        assertEquals(0, fixture.counted.inputsApplied.get());
+        assertEquals(MS, fixture.worker.timerNs(), "the worker neither spins nor oversleeps");
+
+        local.pace.setSessionBehind(() -> false);
+        fixture.work();
+        assertEquals(1, fixture.counted.inputsApplied.get());
+    }
+
+    @Test
     void shouldTickWhenTheInputsAreReadOrTheWaitIsOver()
     {
         final LocalPeers local = new LocalPeers();

@@ -170,6 +170,19 @@ public final class PlayPeers implements AutoCloseable
         return localPeers.containsKey(nodeId);
     }
 
+    /** False while a node of this process has many packets to read. It will read them, so a sender may wait. */
+    public boolean hasRoom(final int nodeId)
+    {
+        final RingBuffer localInbox = localPeers.get(nodeId);
+        return localInbox == null || localInbox.size() < localInbox.capacity() / 2;
+    }
+
+    /** True if so many packets of this process wait that their senders should slow down. Any thread may call it. */
+    public boolean isInboxFilling()
+    {
+        return inbox.size() > inbox.capacity() / 8;
+    }
+
     /** True if no packet of a node of this process waits. */
     public boolean isInboxEmpty()
     {

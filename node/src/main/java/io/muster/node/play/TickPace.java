@@ -14,8 +14,8 @@ import java.util.function.LongSupplier;
  *   agents             └─ route ─┐  ┌─ route ┘
  *   worker                       └ ticks
  * </pre>
- * A tick waits for at most {@link #WAIT_MAX_NS}, so a flood or a burst of handshakes stops no game. No thread waits for
- * a worker. In a process with only one of the two nodes, nothing waits. Thread-safe.
+ * A tick waits for its inputs for at most {@link #WAIT_MAX_NS}, so a flood or a burst of handshakes stops no game. No
+ * thread waits for a worker. In a process with only one of the two nodes, nothing waits. Thread-safe.
  */
 public final class TickPace
 {
@@ -29,6 +29,7 @@ public final class TickPace
     private volatile Reader[] readers = {};
     private volatile LongSupplier[] workers = {};
     private volatile BooleanSupplier isInboundEmpty = () -> true;
+    private volatile BooleanSupplier isSessionBehind = () -> false;
     /** The workers have all inputs that arrived before this time. */
     private volatile long routedNs;
     private volatile boolean isMostlyLocal;
@@ -50,6 +51,21 @@ public final class TickPace
     public void setInbound(final BooleanSupplier isEmpty)
     {
         isInboundEmpty = isEmpty;
+    }
+
+    /** @param isBehind true while the outputs of earlier ticks pile up before the session node. */
+    public void setSessionBehind(final BooleanSupplier isBehind)
+    {
+        isSessionBehind = isBehind;
+    }
+
+    /**
+     * True while no tick may run. Its outputs would be dropped, and each seat would then send all later outputs again:
+     * more work for a node that has too much. So a saturated process slows its games instead.
+     */
+    public boolean holdsTicks()
+    {
+        return isSessionBehind.getAsBoolean();
     }
 
     /** @param isTrue true if few packets of the session node are for other processes, whose ticks it does not know. */

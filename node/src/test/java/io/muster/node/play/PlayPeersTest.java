@@ -46,6 +46,26 @@ class PlayPeersTest
     }
 
     @Test
+    void shouldWarnTheSendersOfAProcessBeforeAPacketIsDropped()
+    {
+        final LocalPeers local = new LocalPeers();
+        final String endpoint = "127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0);
+        try (PlayPeers receiver = peersAt(endpoint, local);
+            PlayPeers sender = peersAt("127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0), local))
+        {
+            sender.onNodeUp(SESSION, endpoint);
+            while (sender.hasRoom(SESSION))
+            {
+                assertTrue(sender.offer(SESSION, packet, 0, PACKET_BYTES_MAX));
+            }
+            assertTrue(receiver.isInboxFilling());
+
+            receiver.poll(ignore, Integer.MAX_VALUE);
+            assertTrue(sender.hasRoom(SESSION) && !receiver.isInboxFilling());
+        }
+    }
+
+    @Test
     void shouldDeliverCompletePacketsInBothDirections()
     {
         connect();

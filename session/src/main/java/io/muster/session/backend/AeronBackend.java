@@ -14,6 +14,8 @@ import io.muster.node.settings.NodeSettings;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
 
+import java.util.function.BooleanSupplier;
+
 /** The {@link Backend} of a real node over Aeron: the link, queries, and packets of game nodes. */
 public final class AeronBackend implements Backend
 {
@@ -30,6 +32,7 @@ public final class AeronBackend implements Backend
     private final int queriesMax;
     private final TickPace pace;
 
+    private BooleanSupplier hasRoom = () -> true;
     private int sentCount;
     private int localCount;
 
@@ -46,7 +49,15 @@ public final class AeronBackend implements Backend
         queries = new QueryClient(linkSettings, aeron, registration.eventEndpoint(), listener, counters, capture);
         peers = new PlayPeers(nodeSettings, aeron, registration.playEndpoint(), local, counters);
         pace = local.pace;
+        pace.setSessionBehind(peers::isInboxFilling);
         queriesMax = linkSettings.queriesMax;
+    }
+
+    /** Leaves packets unread while their messages would find no room on the way to the players. */
+    public AeronBackend limitedBy(final BooleanSupplier newHasRoom)
+    {
+        hasRoom = newHasRoom;
+        return this;
     }
 
     /** Polls the master's events first, since they determine how packets of game nodes are handled. */
@@ -54,7 +65,18 @@ public final class AeronBackend implements Backend
     public int poll(final long nowNs, final BackendListener newListener)
     {
         listener.forwardTo(newListener);
-        return link.poll(nowNs) + queries.poll(nowNs) + peers.poll(onPacket, PACKETS_MAX);
+        return link.poll(nowNs) + queries.poll(nowNs) + pollPackets();
+    }
+
+    /** Asks for room before each packet, since one broadcast becomes a message for each of its players. */
+    private int pollPackets()
+    {
+        int work = 0;
+        for (int polled = 1; polled > 0 && work < PACKETS_MAX && hasRoom.getAsBoolean(); work += polled)
+        {
+            polled = peers.poll(onPacket, 1);
+        }
+        return work;
     }
 
     @Override
@@ -122,6 +144,7 @@ public final class AeronBackend implements Backend
     @Override
     public void close()
     {
+        pace.setSessionBehind(() -> false);
         link.close();
         queries.close();
         peers.close();

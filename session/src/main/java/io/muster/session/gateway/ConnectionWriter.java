@@ -10,7 +10,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
 /**
@@ -20,12 +20,14 @@ import java.util.function.Consumer;
 final class ConnectionWriter
 {
     private static final int REPLY_BYTES_MAX = 256;
+    /** As many sockets as the JDK's selector reports at a time, so that reads and writes get equal turns. */
+    static final int WRITES_MAX = 1_024;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final SessionHeartbeatEncoder heartbeat = new SessionHeartbeatEncoder();
     private final MutableDirectBuffer reply = new UnsafeBuffer(new byte[REPLY_BYTES_MAX]);
     private final MutableDirectBuffer notice = new UnsafeBuffer(new byte[InboundRing.FRAME_OFFSET + Long.BYTES]);
-    private final ArrayList<Connection> unflushed = new ArrayList<>();
+    private final ArrayDeque<Connection> unflushed = new ArrayDeque<>();
 
     private final NanoClock clock;
     private final long lingerNs;
@@ -108,14 +110,19 @@ final class ConnectionWriter
         send(connection, reply, 0, MessageHeaderEncoder.ENCODED_LENGTH + SessionHeartbeatEncoder.BLOCK_LENGTH);
     }
 
-    /** Writes all data that was appended since the last flush. */
-    void flush()
+    /**
+     * Writes to the connections that have waited longest. The others go on collecting messages, so a loop that is
+     * behind needs fewer writes for the same outputs.
+     *
+     * @return false if connections are left for a further call.
+     */
+    boolean flush()
     {
-        for (int i = 0; i < unflushed.size(); i++)
+        for (int i = 0; i < WRITES_MAX && !unflushed.isEmpty(); i++)
         {
-            flush.accept(unflushed.get(i));
+            flush.accept(unflushed.remove());
         }
-        unflushed.clear();
+        return unflushed.isEmpty();
     }
 
     /** Closes a connection with more pending data than there is memory for. */

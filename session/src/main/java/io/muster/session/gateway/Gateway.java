@@ -133,7 +133,8 @@ public final class Gateway implements AutoCloseable
                 rings[index],
                 errors);
             loop.join(
-                datagrams, new LoopLateness(settings.gatherNs, settings.lateMaxNs, overload, gatewayCounters.lateUs));
+                datagrams, new LoopLateness(settings.gatherNs, settings.lateMaxNs, overload, gatewayCounters.lateUs),
+                () -> inbound.wakeAgent(true));
             wakers[index] = loop.wakeUp();
             loops.add(loop);
         }

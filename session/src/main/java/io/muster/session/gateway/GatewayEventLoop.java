@@ -23,8 +23,8 @@ import java.util.function.Consumer;
  */
 final class GatewayEventLoop implements OutboundListener
 {
-    /** Several messages for each of a thousand players, so that a loop that is behind needs fewer writes. */
-    private static final int DRAIN_MAX = 8192;
+    /** More than the default ring holds. Copying a message costs little beside a write. */
+    private static final int DRAIN_MAX = 1 << 16;
     /** A browser opens connections in advance. One without a request, or a read, for this time gives way. */
     private static final long INACTIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -41,6 +41,9 @@ final class GatewayEventLoop implements OutboundListener
     private final EventLoopWaker waker;
     private DatagramOffers offers;
     private LoopLateness lateness;
+    private Runnable wakeAgent;
+    /** True while connections wait for the writes of the next pass. */
+    private boolean isBehind;
     private long sweepDueNs;
     private int sweepSteps;
     private long sweepStepMs;
@@ -67,9 +70,10 @@ final class GatewayEventLoop implements OutboundListener
         waker = new EventLoopWaker(eventLoop, () -> errors.attempt(drain));
     }
 
-    /** Adds this loop to the port of datagrams and to the watch for an overload, before any connection. */
-    void join(final DatagramPort port, final LoopLateness newLateness)
+    /** Adds this loop to the port of datagrams, the watch for an overload and the agent, before any connection. */
+    void join(final DatagramPort port, final LoopLateness newLateness, final Runnable newWakeAgent)
     {
+        wakeAgent = newWakeAgent;
         lateness = newLateness;
         offers = new DatagramOffers(port.addLoop(eventLoop, clock, this::flush), writer, filter);
     }
@@ -184,11 +188,15 @@ final class GatewayEventLoop implements OutboundListener
         connection.isLoggedOut = true;
     }
 
-    /** Writes all data that was appended since the last flush. */
+    /** Writes all data that was appended since the last flush, or leaves that to the next pass. */
     void flush()
     {
         offers.loop().flush();
-        writer.flush();
+        if (!isBehind && !writer.flush())
+        {
+            isBehind = true;
+            waker.wake();
+        }
     }
 
     /** The socket has accepted all data of a connection. */
@@ -323,6 +331,11 @@ final class GatewayEventLoop implements OutboundListener
     {
         clock.update();
         final int drained = outbound.drain(this, DRAIN_MAX);
+        if (outbound.takeAwaited())
+        {
+            wakeAgent.run();
+        }
+        isBehind = false;
         flush();
         clock.endBatch();
         if (drained == DRAIN_MAX)

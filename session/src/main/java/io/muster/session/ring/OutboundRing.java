@@ -10,6 +10,7 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A ring with messages to players, written by the agent and read by one event loop. */
 public final class OutboundRing
@@ -25,6 +26,7 @@ public final class OutboundRing
     private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
     private final RingBuffer ring;
     private final MessageHandler dispatch = this::dispatch;
+    private final AtomicBoolean isAwaited = new AtomicBoolean();
     private OutboundListener listener;
 
     public OutboundRing(final int ringBytes)
@@ -49,6 +51,24 @@ public final class OutboundRing
     boolean isNearlyFull()
     {
         return ring.size() > ring.capacity() / 4 * 3;
+    }
+
+    /** Called by the agent. True unless half of the ring is in use; otherwise the loop wakes the agent later. */
+    boolean hasRoom()
+    {
+        if (ring.size() > ring.capacity() / 2)
+        {
+            isAwaited.set(true);
+            // The loop may have emptied the ring before it could see the flag.
+            return ring.size() <= ring.capacity() / 2;
+        }
+        return true;
+    }
+
+    /** Called by the event loop after it has read. True if the agent has waited for room since the last call. */
+    public boolean takeAwaited()
+    {
+        return isAwaited.getAndSet(false);
     }
 
     /** Called by the agent to complete the message whose body is at an index. */

@@ -47,6 +47,19 @@ public final class OutboundRings
         return rings[ConnectionIds.loopOf(connectionId)].isNearlyFull() ? 0 : claim(connectionId, length);
     }
 
+    /** False while an event loop is so far behind that further packets of game nodes must wait. */
+    public boolean hasRoom()
+    {
+        for (final OutboundRing ring : rings)
+        {
+            if (!ring.hasRoom())
+            {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns the buffer for the claimed message. */
     public MutableDirectBuffer buffer()
     {

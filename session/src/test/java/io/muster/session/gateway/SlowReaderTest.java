@@ -27,6 +27,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -40,6 +41,32 @@ class SlowReaderTest
     private static final int ACKS = 200;
 
     private final byte[] checkIn = PlayerFrameEncoder.checkIn(1);
+    private final Counters counters = new Counters();
+    private final GatewayCounters gatewayCounters = new GatewayCounters(counters);
+    /** Writes as with TLS, since an embedded channel has only its pipeline. */
+    private final ConnectionWriter writer = new ConnectionWriter(() -> 0, 1, true, gatewayCounters,
+        new RefusalPublisher(new RefusalCounters(counters)), new InboundRing(1 << 16));
+
+    @Test
+    void shouldWriteInTurnsAndJoinTheMessagesOfAConnectionThatWaits()
+    {
+        final int count = ConnectionWriter.WRITES_MAX + 1;
+        final ConnectionTable table = tableOf(2 * count);
+        final List<Connection> all = Stream.generate(
+            () -> table.add(new EmbeddedChannel(), InetAddress.getLoopbackAddress(), Framing.TCP))
+            .limit(count).toList();
+
+        for (int pass = 0; pass < 2; pass++)
+        {
+            all.forEach((it) -> writer.send(it, new UnsafeBuffer(checkIn), 0, checkIn.length));
+            assertFalse(writer.flush());
+        }
+
+        final ByteBuf sent = (ByteBuf)((EmbeddedChannel)all.get(count - 1).channel).outboundMessages().peek();
+        assertEquals(2 * (Framing.SOFH_LENGTH + checkIn.length), sent.readableBytes());
+        assertTrue(writer.flush());
+        all.forEach((it) -> ((EmbeddedChannel)it.channel).releaseOutbound());
+    }
 
     /** Each refusal is short, so that its buffer is much larger than its data unless refusals share a buffer. */
     @Test
@@ -84,15 +111,7 @@ class SlowReaderTest
     @Test
     void shouldCloseOnlyTheConnectionWhoseAllocationFails()
     {
-        final Counters counters = new Counters();
-        final GatewayCounters gatewayCounters = new GatewayCounters(counters);
-        final ConnectionLimits limits = new ConnectionLimits(
-            new LimitSettings(Settings.of(null, Map.of()), 2), gatewayCounters.bufferedBytes);
-        final boolean hasTls = true; // An embedded channel has only its pipeline.
-        final ConnectionWriter writer = new ConnectionWriter(() -> 0, 1, hasTls, gatewayCounters,
-            new RefusalPublisher(new RefusalCounters(counters)), new InboundRing(1 << 16));
-        final ConnectionTable connections = new ConnectionTable(0, 2, limits, new IdleConnections(limits),
-            gatewayCounters, new FrameCapture(Capture.DISABLED.createRing()), writer);
+        final ConnectionTable connections = tableOf(2);
         final EmbeddedChannel failing = new EmbeddedChannel();
         failing.config().setAllocator(new FailingAllocator());
         final EmbeddedChannel other = new EmbeddedChannel();
@@ -109,6 +128,14 @@ class SlowReaderTest
         final ByteBuf sent = other.readOutbound();
         assertEquals(Framing.SOFH_LENGTH + checkIn.length, sent.readableBytes());
         sent.release();
+    }
+
+    private ConnectionTable tableOf(final int slots)
+    {
+        final ConnectionLimits limits = new ConnectionLimits(
+            new LimitSettings(Settings.of(null, Map.of()), slots), gatewayCounters.bufferedBytes);
+        return new ConnectionTable(0, slots, limits, new IdleConnections(limits),
+            gatewayCounters, new FrameCapture(Capture.DISABLED.createRing()), writer);
     }
 
     private static ByteBuffer acksOfAForeignInstance()

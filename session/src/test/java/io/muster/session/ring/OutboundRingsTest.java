@@ -7,6 +7,8 @@ import org.junit.jupiter.api.Test;
 import java.util.function.IntSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class OutboundRingsTest
 {
@@ -15,6 +17,18 @@ class OutboundRingsTest
 
     private final OutboundRing ring = new OutboundRing(64 * 1_024);
     private final OutboundRings rings = new OutboundRings(new OutboundRing[]{ring}, new EventLoopWaker[1]);
+
+    @Test
+    void shouldLetTheAgentWaitBeforeAnOutputIsDropped()
+    {
+        assertTrue(rings.hasRoom());
+        assertFalse(ring.takeAwaited());
+
+        assertEquals(512, fill(() -> rings.hasRoom() ? rings.claimDroppable(0, MESSAGE_BYTES) : 0), 2);
+
+        assertTrue(ring.takeAwaited());
+        assertFalse(ring.takeAwaited());
+    }
 
     @Test
     void shouldKeepSpaceForRepliesWhileOutputsAreDropped()

@@ -40,6 +40,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
 /** A game node: the real {@link GameAgent}, {@link WorkerAgent}s and spool on simulated ports and a simulated disk. */
@@ -129,6 +130,12 @@ public final class SimulatedGameNode extends SimulatedNode
     {
         local.setSessionNodeId(sessionNodeId);
         return this;
+    }
+
+    /** Holds the ticks of this node while a condition is true, as a saturated session node in its process does. */
+    public void saturateWhile(final BooleanSupplier isSaturated)
+    {
+        local.pace.setSessionBehind(isSaturated);
     }
 
     /** Sets the services that the node runs from its next start on. */
