@@ -33,6 +33,8 @@ public final class Client implements AutoCloseable
     private static final int TIMERS_MIN = 256;
     private static final int TIMERS_STEPS = 4;
 
+    /** A selector of Linux reports no more at a time. A cycle writes to all sockets, so it must also read them all. */
+    private static final int SELECTED_MAX = 1_024;
     private static final int RECEIVE_BYTES = 4 * Connection.FRAME_BYTES_MAX;
 
     private static final Consumer<SelectionKey> LEAVE_TO_POLL = (ignored) ->
@@ -237,7 +239,15 @@ public final class Client implements AutoCloseable
     {
         try
         {
-            return selector.selectNow(onReady);
+            int served = 0;
+            int batch;
+            do
+            {
+                batch = selector.selectNow(onReady);
+                served += batch;
+            }
+            while (batch == SELECTED_MAX && served < selector.keys().size());
+            return served;
         }
         catch (final IOException ex)
         {

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Connects players to Muster with the Java SDK. The first player of a room creates each round, and the others join it
@@ -31,10 +32,15 @@ final class MusterArenaClient implements ArenaClient
     static final int ENVELOPE_BYTES =
         MessageHeaderDecoder.ENCODED_LENGTH + OutputDecoder.BLOCK_LENGTH + OutputDecoder.payloadHeaderLength();
 
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** A request that is repeated at once would exceed its rate limit, and flood the server. */
+    private final List<Runnable> retries = new ArrayList<>();
     private final Client client;
     private final boolean isTyped;
     private final String game;
     private final Map<RefusalCode, Integer> disconnects = new EnumMap<>(RefusalCode.class);
+    private long retriedNs = System.nanoTime();
 
     MusterArenaClient(final ClientSettings settings, final PlayServer server)
     {
@@ -76,6 +82,12 @@ final class MusterArenaClient implements ArenaClient
     @Override
     public void poll(final long nowNs)
     {
+        if (nowNs - retriedNs >= RETRY_NS)
+        {
+            retriedNs = nowNs;
+            retries.forEach(Runnable::run);
+            retries.clear();
+        }
         client.poll(nowNs);
     }
 
@@ -189,7 +201,7 @@ final class MusterArenaClient implements ArenaClient
                 throw new CodedException(ErrorCode.LOAD_ENDED, "a player got no seat: " + sentence);
             }
             // A saturated node drops frames, or starts no games. The wait shows in the number of packets.
-            lastRequest.run();
+            retries.add(lastRequest);
         }
 
         @Override

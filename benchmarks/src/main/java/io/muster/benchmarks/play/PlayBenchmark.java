@@ -106,7 +106,7 @@ final class PlayBenchmark
         {
             if (kind == PlayServer.ENDLESS)
             {
-                settings.add("game.jars=" + GameJarWriter.write(folder.resolve("arena.jar"), EndlessArena.class));
+                server.addToClassPath(GameJarWriter.write(folder.resolve("arena.jar"), EndlessArena.class));
             }
             final List<ProcessHandle> measured = List.of(ProcessHandle.of(server.start(settings)).orElseThrow());
             try (MusterArenaClient client = newClient(server.cluster(), kind, tlsOrNull))

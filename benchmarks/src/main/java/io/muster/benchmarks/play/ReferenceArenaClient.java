@@ -39,6 +39,8 @@ final class ReferenceArenaClient implements ArenaClient
     static final byte MESSAGE_TYPE = 1;
     static final int PREFIX_BYTES = 2;
 
+    /** The sockets that a selector reports at a time. As in the SDK, each cycle reads all sockets. */
+    private static final int SELECTED_MAX = 1_024;
     private static final int SEND_BYTES = 8 * 1024;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -85,7 +87,11 @@ final class ReferenceArenaClient implements ArenaClient
     @Override
     public void poll(final long nowNs) throws IOException
     {
-        selector.selectNow((key) -> ((Connection)key.attachment()).onReady());
+        int batch = SELECTED_MAX;
+        for (int served = 0; batch == SELECTED_MAX && served < connections.size(); served += batch)
+        {
+            batch = selector.selectNow((key) -> ((Connection)key.attachment()).onReady());
+        }
         connections.forEach(Connection::flush); // After the reads, as in the SDK.
     }
 

@@ -30,6 +30,26 @@ class BenchPlayIT
     @TempDir
     private Path folder;
 
+    /** Two cores carry fewer players. */
+    @Test
+    void shouldLoseNoConnectionAndNoInputOfASaturatedServer() throws IOException
+    {
+        final JsonNode json = bench("--servers serve --players 4000 --warm-up 20 --seconds 15", NODE);
+
+        assertPositive(json, "servePacketsPerSecond");
+        assertFalse(json.get("notes").toString().contains(" lost "), json::toPrettyString);
+    }
+
+    @Test
+    void shouldCompareEndlessRoundsWithAColyseusThatEncrypts() throws IOException
+    {
+        final JsonNode json = bench("--servers endless,colyseus --tls --players 32 --warm-up 4 --seconds 3", NODE);
+
+        assertEquals(0, json.get("endlessInputsLost").asInt(), json::toPrettyString);
+        assumeTrue(json.has("colyseusVersions"), json.get("notes")::toString);
+        assertPositive(json, "endlessRatioToColyseus", "endlessTlsRatioToColyseus");
+    }
+
     @Test
     void shouldCompareAllServersAcrossTheEndOfARound() throws IOException
     {
