@@ -181,7 +181,7 @@ class ServeIT
         Files.writeString(Files.createDirectories(folder.resolve("page")).resolve("index.html"), "the page");
         server.start("-Dio.netty.handler.ssl.noOpenSsl=" + lacksLibrary, options + " --set server.pageDir=page" +
             " --set session.tlsCertFile=cert.pem --set session.tlsKeyFile=key.pem").awaitReady();
-        final String status = operator.execute("status").text();
+        final String status = operator.execute("status").out();
         assertTrue(status.contains(library), status);
 
         final HttpCaller https = HTTP.withTrust(PemFile.trusting("test", folder.resolve("cert.pem")));
