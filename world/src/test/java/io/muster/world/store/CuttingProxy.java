@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
@@ -14,6 +15,7 @@ final class CuttingProxy implements AutoCloseable
 {
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final AtomicInteger repliesLeft = new AtomicInteger();
+    private final AtomicInteger roundTrips = new AtomicInteger();
 
     CuttingProxy(final int serverPort) throws IOException
     {
@@ -31,6 +33,23 @@ final class CuttingProxy implements AutoCloseable
         repliesLeft.set(number);
     }
 
+    int roundTrips()
+    {
+        return roundTrips.get();
+    }
+
+    private boolean onRequest(final AtomicBoolean isAsked)
+    {
+        roundTrips.addAndGet(isAsked.getAndSet(true) ? 0 : 1);
+        return true;
+    }
+
+    /** A reply counts once, since chance decides in how many pieces it arrives. */
+    private boolean onReply(final AtomicBoolean isAsked)
+    {
+        return !isAsked.getAndSet(false) || repliesLeft.decrementAndGet() != 0;
+    }
+
     private void accept(final int serverPort)
     {
         try
@@ -39,9 +58,9 @@ final class CuttingProxy implements AutoCloseable
             {
                 final Socket client = listener.accept();
                 final Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
-                Shard.daemon("proxy-requests", () -> pass(client, server, () -> true)).start();
-                Shard.daemon("proxy-replies", () -> pass(server, client, () -> repliesLeft.decrementAndGet() != 0))
-                    .start();
+                final AtomicBoolean isAsked = new AtomicBoolean();
+                Shard.daemon("proxy-requests", () -> pass(client, server, () -> onRequest(isAsked))).start();
+                Shard.daemon("proxy-replies", () -> pass(server, client, () -> onReply(isAsked))).start();
             }
         }
         catch (final IOException closed)
