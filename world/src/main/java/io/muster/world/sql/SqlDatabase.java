@@ -261,8 +261,14 @@ public final class SqlDatabase implements AutoCloseable
         boolean isCommitted = false;
         try
         {
-            sql.execute(isWrite ? writeBeginning : readBeginning);
+            sql.queue(isWrite ? writeBeginning : readBeginning);
             final T result = work.run(sql);
+            if (!isWrite && !isSqlite)
+            {
+                // The commit of a write travels alone, since only its failure leaves the outcome unknown.
+                sql.queue("COMMIT");
+            }
+            sql.flush();
             requireSameFile();
             commit(connection, sql, isWrite);
             isCommitted = true;

@@ -35,7 +35,10 @@ final class GroupLoader
         this.sql = sql;
     }
 
-    /** Returns the rows by owner. For a write, the head is locked until the commit, and guards the other rows. */
+    /**
+     * Returns the rows by owner, which are complete after the next {@link Sql#flush}. For a write, the head is locked
+     * until the commit, and guards the other rows.
+     */
     Map<Long, OwnerRows> load(final List<Operation<?>> group, final boolean isWrite) throws SQLException
     {
         // Two nodes lock owners in the same order, so they do not deadlock.
@@ -56,12 +59,12 @@ final class GroupLoader
                 addKeys(operation.owner, operation.query(owners.get(operation.owner).head), operation.nowMs);
             }
         }
-        loadMarks();
-        loadDocuments();
-        sql.forEachKey(BALANCES + " AND asset = ?", balances, this::onBalance);
-        sql.forEachKey(BALANCES, allBalances, this::onBalance);
-        loadLedgers();
-        lists.load(sql);
+        queueMarks();
+        queueDocuments();
+        sql.queueForEachKey(BALANCES + " AND asset = ?", balances, this::onBalance);
+        sql.queueForEachKey(BALANCES, allBalances, this::onBalance);
+        queueLedgers();
+        lists.queue(sql);
         return owners;
     }
 
@@ -112,21 +115,21 @@ final class GroupLoader
         }
     }
 
-    private void loadMarks() throws SQLException
+    private void queueMarks() throws SQLException
     {
-        sql.forEachKey("SELECT owner, writer, number, digest, code, version, time_ms FROM store_marks " +
+        sql.queueForEachKey("SELECT owner, writer, number, digest, code, version, time_ms FROM store_marks " +
             "WHERE owner = ? AND writer = ?", marks, (row) -> ownerOf(row).marks.put(row.getLong(2), new Mark(
             row.getLong(2), row.getLong(3), row.getLong(4), RefusalCode.valueOf(row.getString(5)), row.getLong(6),
             row.getLong(7))));
     }
 
-    private void loadDocuments() throws SQLException
+    private void queueDocuments() throws SQLException
     {
-        sql.forEachKey("SELECT owner, collection, name, version, length(contents) FROM store_documents " +
+        sql.queueForEachKey("SELECT owner, collection, name, version, length(contents) FROM store_documents " +
             "WHERE owner = ? AND collection = ? AND name = ?", documents,
             (row) -> ownerOf(row).documents.put(keyOf(row), new DocumentRow(row.getLong(4), row.getInt(5), null)));
-        sql.forEachKey(DOCUMENTS + " AND collection = ?", collections, this::onDocument);
-        sql.forEachKey(DOCUMENTS, allDocuments, this::onDocument);
+        sql.queueForEachKey(DOCUMENTS + " AND collection = ?", collections, this::onDocument);
+        sql.queueForEachKey(DOCUMENTS, allDocuments, this::onDocument);
     }
 
     private void onDocument(final ResultSet row) throws SQLException
@@ -145,10 +148,10 @@ final class GroupLoader
         ownerOf(row).balances.put(row.getString(2), row.getLong(3));
     }
 
-    private void loadLedgers() throws SQLException
+    private void queueLedgers() throws SQLException
     {
-        sql.forEachKey("SELECT owner, entry, time_ms, asset, delta, balance, counter_account, reason, instance_id " +
-            "FROM store_ledger WHERE owner = ? AND entry < ? ORDER BY entry DESC LIMIT ?", ledgers,
+        sql.queueForEachKey("SELECT owner, entry, time_ms, asset, delta, balance, counter_account, reason, " +
+            "instance_id FROM store_ledger WHERE owner = ? AND entry < ? ORDER BY entry DESC LIMIT ?", ledgers,
             (row) -> ownerOf(row).ledger.add(new LedgerEntry(row.getLong(2), row.getLong(3), row.getString(4),
             row.getLong(5), row.getLong(6), row.getString(7), row.getString(8), row.getLong(9))));
     }

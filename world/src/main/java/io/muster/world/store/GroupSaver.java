@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects the changes of a group of operations, and stores them with one batch for each kind of statement. */
+/** Collects the changes of a group of operations, and queues them as one batch for each kind of statement. */
 final class GroupSaver
 {
     private static final String HEAD = "INSERT INTO store_owners VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) " +
@@ -32,8 +32,9 @@ final class GroupSaver
         onConflict("owner, list", "first_number last_number seen_number expires_ms");
     private static final String LIST_ENTRY = "INSERT INTO store_list_entries VALUES (?, ?, ?, ?, ?, ?, ?) " +
         onConflict("owner, list, number", "contents");
+    /** Without the lower bound PostgreSQL visits each entry that was deleted since its last vacuum. */
     private static final String OLD_LIST_ENTRIES =
-        "DELETE FROM store_list_entries WHERE owner = ? AND list = ? AND number < ?";
+        "DELETE FROM store_list_entries WHERE owner = ? AND list = ? AND number >= ? AND number < ?";
 
     private final Map<String, List<Object[]>> batches = new LinkedHashMap<>();
 
@@ -43,7 +44,7 @@ final class GroupSaver
             columns.replace(" ", ", ").replaceAll("\\w+", "$0 = excluded.$0");
     }
 
-    void add(final long owner, final OwnerChanges changes)
+    void add(final long owner, final OwnerRows loaded, final OwnerChanges changes)
     {
         final OwnerHead head = changes.head();
         add(HEAD, owner, SlotTable.slotOf(owner), head.version(), head.entries(), head.usage().documents(),
@@ -63,19 +64,20 @@ final class GroupSaver
             it.balance(), it.counterAccount(), it.reason(), it.instanceId()));
         if (changes.list() != null)
         {
-            addList(owner, changes.list());
+            addList(owner, loaded, changes.list());
         }
     }
 
-    private void addList(final long owner, final ListChanges list)
+    private void addList(final long owner, final OwnerRows loaded, final ListChanges list)
     {
         final ListHead head = list.head();
         add(LIST, owner, list.name(), head.first(), head.last(), head.seen(), head.expiresMs());
         list.entries().forEach((it) ->
             add(LIST_ENTRY, owner, list.name(), it.number(), it.id(), it.timeMs(), it.expiresMs(), it.contents()));
-        if (head.first() > 1)
+        final long oldFirst = loaded.lists.getOrDefault(list.name(), new ListRows()).head.first();
+        if (head.first() > oldFirst)
         {
-            add(OLD_LIST_ENTRIES, owner, list.name(), head.first());
+            add(OLD_LIST_ENTRIES, owner, list.name(), oldFirst, head.first());
         }
     }
 
@@ -122,7 +124,7 @@ final class GroupSaver
     {
         for (final Map.Entry<String, List<Object[]>> batch : batches.entrySet())
         {
-            sql.batch(batch.getKey(), batch.getValue());
+            sql.queueBatch(batch.getKey(), batch.getValue());
         }
     }
 }

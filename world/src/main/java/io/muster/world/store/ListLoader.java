@@ -40,13 +40,14 @@ final class ListLoader
         }
     }
 
-    void load(final Sql sql) throws SQLException
+    void queue(final Sql sql) throws SQLException
     {
-        sql.forEachKey(HEADS, heads, (row) ->
+        sql.queueForEachKey(HEADS, heads, (row) ->
             listOf(row).head = new ListHead(row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6)));
-        sql.forEachKey(ENTRIES + "id = ?", ids, this::onEntry);
-        sql.forEachKey(ENTRIES + "number > ? AND expires_ms > ? ORDER BY number LIMIT ?", ascending, this::onEntry);
-        sql.forEachKey(
+        sql.queueForEachKey(ENTRIES + "id = ?", ids, this::onEntry);
+        sql.queueForEachKey(
+            ENTRIES + "number > ? AND expires_ms > ? ORDER BY number LIMIT ?", ascending, this::onEntry);
+        sql.queueForEachKey(
             ENTRIES + "number < ? AND expires_ms > ? ORDER BY number DESC LIMIT ?", descending, this::onEntry);
     }
 

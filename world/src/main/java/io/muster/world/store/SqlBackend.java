@@ -113,43 +113,56 @@ final class SqlBackend implements Backend
     @Override
     public void run(final List<Operation<?>> group, final boolean isWrite)
     {
-        final SqlDatabase.Work<Void> work = (sql) ->
-        {
-            final List<Operation<?>> here = keepThoseAtHome(sql, group, isWrite);
-            final Map<Long, OwnerRows> rows = new GroupLoader(sql).load(here, isWrite);
-            final GroupSaver saver = new GroupSaver();
-            final List<Object[]> eventRows = new ArrayList<>();
-            for (final Operation<?> operation : here)
-            {
-                final OwnerChanges changes = operation.apply(rows.get(operation.owner));
-                if (changes != null)
-                {
-                    saver.add(operation.owner, changes);
-                    eventRows.addAll(events.rowsOf(operation.owner, changes.entries(), operation.nowMs));
-                }
-            }
-            saver.save(sql);
-            return SqlEventQueue.insert(sql, eventRows);
-        };
         if (isWrite)
         {
-            database.write(work);
+            database.write((sql) -> write(sql, group));
+            return;
         }
-        else
+        // A read locks nothing, so it loads the owners before it knows that they are at home.
+        final Map<Integer, Integer> shards = new HashMap<>();
+        final Map<Long, OwnerRows> rows = database.read((sql) ->
         {
-            database.read(work);
-        }
+            queueSlots(sql, group, "", shards);
+            return new GroupLoader(sql).load(group, false);
+        });
+        keepThoseAtHome(group, shards).forEach((operation) -> operation.apply(rows.get(operation.owner)));
     }
 
     /** A write locks the rows of its slots, so a slot leaves either before the write or after its commit. */
-    private List<Operation<?>> keepThoseAtHome(final Sql sql, final List<Operation<?>> group, final boolean isWrite)
-        throws SQLException
+    private Void write(final Sql sql, final List<Operation<?>> group) throws SQLException
     {
         final Map<Integer, Integer> shards = new HashMap<>();
-        sql.forEachKey("SELECT slot, shard FROM store_slots WHERE slot = ?" +
-            (isWrite && !isSqlite ? " FOR SHARE" : ""),
+        queueSlots(sql, group, isSqlite ? "" : " FOR SHARE", shards);
+        sql.flush();
+        final List<Operation<?>> here = keepThoseAtHome(group, shards);
+        final Map<Long, OwnerRows> rows = new GroupLoader(sql).load(here, true);
+        sql.flush();
+        final GroupSaver saver = new GroupSaver();
+        final List<Object[]> eventRows = new ArrayList<>();
+        for (final Operation<?> operation : here)
+        {
+            final OwnerChanges changes = operation.apply(rows.get(operation.owner));
+            if (changes != null)
+            {
+                saver.add(operation.owner, rows.get(operation.owner), changes);
+                eventRows.addAll(events.rowsOf(operation.owner, changes.entries(), operation.nowMs));
+            }
+        }
+        saver.save(sql);
+        return SqlEventQueue.insert(sql, eventRows);
+    }
+
+    private static void queueSlots(
+        final Sql sql, final List<Operation<?>> group, final String lock, final Map<Integer, Integer> shards)
+        throws SQLException
+    {
+        sql.queueForEachKey("SELECT slot, shard FROM store_slots WHERE slot = ?" + lock,
             group.stream().map((it) -> SlotTable.slotOf(it.owner)).sorted().map((it) -> new Object[]{ it }).toList(),
             (row) -> shards.put(row.getInt(1), row.getInt(2)));
+    }
+
+    private List<Operation<?>> keepThoseAtHome(final List<Operation<?>> group, final Map<Integer, Integer> shards)
+    {
         for (final Operation<?> operation : group)
         {
             final int shard = shards.get(SlotTable.slotOf(operation.owner));

@@ -61,7 +61,7 @@ final class SqlEventQueue implements EventQueue
 
     static Void insert(final Sql sql, final List<Object[]> rows) throws SQLException
     {
-        sql.batch(INSERT, rows);
+        sql.queueBatch(INSERT, rows);
         return null;
     }
 
