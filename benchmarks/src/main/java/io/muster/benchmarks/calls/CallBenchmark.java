@@ -4,6 +4,7 @@ import io.muster.benchmarks.idle.TemporaryServer;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.progress.ProgressLine;
+import io.muster.world.sql.LocalPostgres;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,12 +69,15 @@ public final class CallBenchmark
     /** @param folder empty. */
     public CallReport run(final Path folder) throws IOException
     {
+        progress.begin("comparing the databases");
+        final List<String> settings = List.of(
+            "game.jars=" + ServiceJar.write(folder, SOURCE + SendTimes.SOURCE + LargeAccountCalls.SOURCE),
+            "session.callRate=100000");
+        final PostgresCalls postgres = LocalPostgres.isInstalled() ? PostgresCalls.measure(settings, roundNs) : null;
         progress.begin("starting a server");
         try (TemporaryServer server = new TemporaryServer(); PlainShop shop = new PlainShop(folder.resolve("plain.db")))
         {
-            final long pid = server.start(List.of(
-                "game.jars=" + ServiceJar.write(folder, SOURCE + SendTimes.SOURCE + LargeAccountCalls.SOURCE),
-                "session.callRate=100000"));
+            final long pid = server.start(settings);
             final List<CallLoad> loads = compare(server.playerEndpoints(), shop);
             progress.begin("buying with a large account");
             final LargeAccountCalls large = LargeAccountCalls.measure(server.playerEndpoints(), roundNs);
@@ -81,7 +85,7 @@ public final class CallBenchmark
             final SendTimes sends = SendTimes.measure(server.playerEndpoints());
             final CallReport.Idle before = idleOf(pid, "without timers");
             final long set = setTimers(server.playerEndpoints());
-            return new CallReport(sends, large,
+            return new CallReport(sends, large, postgres,
                 loads.get(0), loads.get(1), loads.get(2), loads.get(3), set, before, idleOf(pid, "with timers"));
         }
         catch (final SQLException ex)
@@ -120,7 +124,7 @@ public final class CallBenchmark
         }
     }
 
-    private static long sumOf(
+    static long sumOf(
         final CallingPlayers players, final int count, final String method, final IntFunction<String> arguments)
     {
         final List<CompletableFuture<String>> calls =

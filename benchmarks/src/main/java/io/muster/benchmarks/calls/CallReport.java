@@ -7,9 +7,13 @@ import java.util.Locale;
 
 import static io.muster.node.text.PlainJson.JSON;
 
-/** The result of {@code muster bench store --calls}, as a table and as JSON. */
+/**
+ * The result of {@code muster bench store --calls}, as a table and as JSON.
+ *
+ * @param postgres null if PostgreSQL is not installed.
+ */
 public record CallReport(
-    SendTimes sends, LargeAccountCalls large,
+    SendTimes sends, LargeAccountCalls large, PostgresCalls postgres,
     CallLoad muster, CallLoad plain, CallLoad lone, CallLoad plainLone, long timers, Idle before, Idle after)
 {
     private static final double RATIO_MIN = 1.5;
@@ -37,6 +41,14 @@ public record CallReport(
         row(out, String.format(Locale.ROOT, "with %,d timers", timers), after);
         large.print(out);
         sends.print(out);
+        if (postgres == null)
+        {
+            out.printf(Locale.ROOT, "%nPostgreSQL is not installed, so it is not measured.%n");
+        }
+        else
+        {
+            postgres.print(out);
+        }
     }
 
     static void row(final PrintStream out, final String label, final CallLoad load)
@@ -71,6 +83,10 @@ public record CallReport(
             .put("addedMs", addedMs()).put("addedMsMax", ADDED_MS_MAX);
         large.writeTo(json.putObject("largeAccount"));
         sends.writeTo(json.putObject("sends"));
+        if (postgres != null)
+        {
+            postgres.writeTo(json.putObject("postgresql"));
+        }
         json.putObject("timers").put("count", timers)
             .put("heapBytes", after.heapBytes).put("heapBytesWithout", before.heapBytes)
             .put("idleCores", after.cores).put("idleCoresWithout", before.cores);

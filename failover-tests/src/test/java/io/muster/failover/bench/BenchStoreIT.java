@@ -62,6 +62,7 @@ class BenchStoreIT
         assertPositive(json.path("calls"), "perSecond", "plainPerSecond", "ratio", "loneMs", "plainLoneMs");
         assertPositive(json.path("timers"), "heapBytes", "heapBytesWithout", "idleCores");
         assertEquals(500, json.path("timers").path("count").asInt());
+        assertEquals(LocalPostgres.isInstalled(), json.at("/postgresql/ratio").asDouble() > 0, bench::text);
     }
 
     @Test
