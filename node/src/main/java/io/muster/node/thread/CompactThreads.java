@@ -90,7 +90,8 @@ final class CompactThreads implements NodeThreads
     public IdleStrategy clientIdleStrategy()
     {
         final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(driverOnly, new ParkPause(),
-            () -> sockets.sleepLimit.isSettled() ? SETTLED_SLEEP_MAX_NS : SLEEP_MAX_NS, ANY_WORK);
+            () -> sockets.sleepLimit.isConnecting() ? SleepLimit.CONNECTING_NS :
+            sockets.sleepLimit.isSettled() ? SETTLED_SLEEP_MAX_NS : SLEEP_MAX_NS, ANY_WORK);
         clientThreads.add(idleStrategy);
         return idleStrategy;
     }

@@ -22,7 +22,8 @@ import java.util.function.LongSupplier;
  */
 final class SleepLimit implements LongSupplier
 {
-    private static final long CONNECTING_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    static final long CONNECTING_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
     private static final long ACTIVE_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long COMMAND_RECENT_NS = TimeUnit.MILLISECONDS.toNanos(300);
     /** Longer than a follower waits for a silent leader by default. */
@@ -49,6 +50,7 @@ final class SleepLimit implements LongSupplier
     private long seriesNs;
     private long workNs;
     private long changeNs;
+    private volatile boolean isConnecting;
     private volatile boolean isSettled;
     private volatile boolean isResting;
 
@@ -80,10 +82,11 @@ final class SleepLimit implements LongSupplier
         vacancies.remove(isVacant);
     }
 
-    /** Records that a client of the driver has opened or closed a stream. */
+    /** Records that a client of the driver has opened or closed a stream, or that a peer has closed its port. */
     void onCommand()
     {
         hasCommand = true;
+        isConnecting = true;
         onChange();
     }
 
@@ -108,6 +111,15 @@ final class SleepLimit implements LongSupplier
     void onWork()
     {
         hasWork = true;
+    }
+
+    /**
+     * True shortly after a command. A client's conductor must then poll: it skips its duty cycle while another thread
+     * uses the client, and nothing wakes it again for the events that this thread leaves. Any thread may call this.
+     */
+    boolean isConnecting()
+    {
+        return isConnecting;
     }
 
     /** True if the driver is settled. Any thread may call this. */
@@ -138,6 +150,10 @@ final class SleepLimit implements LongSupplier
         if (nowNs - commandNs < COMMAND_RECENT_NS)
         {
             return Math.min(CONNECTING_NS, idleMaxNs);
+        }
+        if (isConnecting)
+        {
+            isConnecting = false;
         }
         if (isSettled && knownNs > 0)
         {

@@ -8,6 +8,8 @@ import java.util.function.BooleanSupplier;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class SleepLimitTest
 {
@@ -27,6 +29,20 @@ class SleepLimitTest
         assertEquals(2, limitMsAfter(limit, 100));
         assertEquals(20, limitMsAfter(limit, 200));
         assertEquals(50, limitMsAfter(limit, 800));
+    }
+
+    /** The driver's thread does not sleep, and so asks for no limit, while an election waits for the service. */
+    @Test
+    void shouldLetClientsPollFromACommandOnAndOnlyForAWhile()
+    {
+        final SleepLimit limit = new SleepLimit(clock, MILLISECONDS.toNanos(50));
+        limit.onCommand();
+        assertTrue(limit.isConnecting());
+
+        limitMsAfter(limit, 1_000);
+        assertTrue(limit.isConnecting());
+        limitMsAfter(limit, 300);
+        assertFalse(limit.isConnecting());
     }
 
     @Test
