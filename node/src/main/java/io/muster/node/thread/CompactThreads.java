@@ -103,6 +103,12 @@ final class CompactThreads implements NodeThreads
     }
 
     @Override
+    public boolean isPortClosed(final String endpoint)
+    {
+        return sockets.closedPorts.contains(endpoint);
+    }
+
+    @Override
     public Aeron.Context clientContext()
     {
         return AeronLauncher.clientContext(settings, onFailure)

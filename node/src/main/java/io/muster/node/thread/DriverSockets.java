@@ -11,6 +11,8 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -32,6 +34,8 @@ final class DriverSockets implements Pause, AutoCloseable
 
     /** Of the thread that sleeps on these sockets. */
     final SleepLimit sleepLimit;
+    /** See {@link NodeThreads#isPortClosed}. Any thread may read it. */
+    final Set<String> closedPorts = ConcurrentHashMap.newKeySet();
 
     private final Selector selector;
     private final Int2ObjectHashMap<AtomicBoolean> flagByStream = new Int2ObjectHashMap<>();

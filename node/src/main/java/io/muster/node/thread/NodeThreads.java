@@ -43,11 +43,19 @@ public interface NodeThreads extends AutoCloseable
     {
         return settings.threads == ThreadMode.COMPACT ?
             new CompactThreads(settings, authentication, driver, onFailure) :
-            new SpreadThreads(settings, authentication.applyTo(driver), onFailure);
+            new SpreadThreads(settings, authentication, driver, onFailure);
     }
 
     /** Returns the watch over the threads that run agents. */
     ThreadWatch watch();
+
+    /**
+     * True if the receiver of a publication has replied before, and its machine now refuses datagrams. Its process has
+     * probably ended. But a firewall can hide or imitate this sign, so it may only shorten a timeout. Thread-safe.
+     *
+     * @param endpoint {@code host:port}, as in the channel of the publication.
+     */
+    boolean isPortClosed(String endpoint);
 
     /** Returns the context of a client that agents of {@link #run} and the main thread may use. */
     Aeron.Context clientContext();

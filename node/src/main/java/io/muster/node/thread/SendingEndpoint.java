@@ -9,7 +9,6 @@ import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import io.muster.node.peer.PeerAuthentication;
-import io.muster.node.peer.SigningSendEndpoint;
 import io.muster.node.platform.Platform;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
@@ -25,7 +24,7 @@ import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
  * A socket of the media driver that sends messages. The receivers' status messages, which permit more, end the sleep of
  * the driver's thread.
  */
-final class SendingEndpoint extends SigningSendEndpoint implements HoldingEndpoint
+final class SendingEndpoint extends WatchingSendEndpoint implements HoldingEndpoint
 {
     private final Int2ObjectHashMap<StreamHeartbeats> heartbeatsBySession = new Int2ObjectHashMap<>();
     private final DataHeaderFlyweight frame = new DataHeaderFlyweight();
@@ -40,7 +39,7 @@ final class SendingEndpoint extends SigningSendEndpoint implements HoldingEndpoi
         final AtomicCounter status,
         final MediaDriver.Context context)
     {
-        super(authentication, channel, status, context);
+        super(sockets.closedPorts, authentication, channel, status, context);
         this.sockets = sockets;
         clock = context.senderCachedNanoClock();
         sockets.addHolding(this);
@@ -58,6 +57,14 @@ final class SendingEndpoint extends SigningSendEndpoint implements HoldingEndpoi
     {
         final boolean mayHaveDatagram = readiness.isReady() || Platform.SELECTOR_MISSES_REFUSED_SOCKETS;
         return mayHaveDatagram ? readiness.onRead(super.receive(buffer)) : null;
+    }
+
+    /** An election or a takeover may follow, whose timers must not be late. */
+    @Override
+    void onPortClosed()
+    {
+        super.onPortClosed();
+        sockets.sleepLimit.onCommand();
     }
 
     /** A stream to several receivers, such as the log, keeps all its heartbeats. */

@@ -2,6 +2,7 @@ package io.muster.node.thread;
 
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
+import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.settings.NodeSettings;
 import io.muster.node.watch.ThreadWatch;
 import org.agrona.ErrorHandler;
@@ -11,6 +12,8 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -22,12 +25,19 @@ final class SpreadThreads implements NodeThreads
     private final NodeSettings settings;
     private final ErrorHandler onFailure;
     private final ThreadWatch watch = new ThreadWatch();
+    private final Set<String> closedPorts = ConcurrentHashMap.newKeySet();
     private final MediaDriver driver;
 
-    SpreadThreads(final NodeSettings settings, final MediaDriver.Context context, final ErrorHandler onFailure)
+    SpreadThreads(
+        final NodeSettings settings,
+        final PeerAuthentication authentication,
+        final MediaDriver.Context context,
+        final ErrorHandler onFailure)
     {
         this.settings = settings;
         this.onFailure = onFailure;
+        authentication.applyTo(context).sendChannelEndpointSupplier((channel, status, own) ->
+            new WatchingSendEndpoint(closedPorts, authentication, channel, status, own));
         driver = MediaDriver.launch(context.sharedIdleStrategy(watch.watch(context.sharedIdleStrategy())));
     }
 
@@ -35,6 +45,12 @@ final class SpreadThreads implements NodeThreads
     public ThreadWatch watch()
     {
         return watch;
+    }
+
+    @Override
+    public boolean isPortClosed(final String endpoint)
+    {
+        return closedPorts.contains(endpoint);
     }
 
     @Override

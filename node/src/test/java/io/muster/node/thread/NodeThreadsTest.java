@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Agents start, work, fail and stop alike, whether they share a thread with the media driver or not. */
@@ -152,6 +153,30 @@ class NodeThreadsTest
         {
             return "receiver";
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(ThreadMode.class)
+    void shouldReportAPortAsClosedOnlyBetweenTwoOfItsReceivers(final ThreadMode mode)
+    {
+        final NodeThreads sender = launch(mode);
+        final Aeron aeron = client(sender);
+        final Aeron receiver = client(launch(mode));
+        final int port = TestPorts.freeBlock();
+        final String endpoint = "127.0.0.1:" + port;
+        final String neverOpen = "127.0.0.1:" + (port + 1);
+        aeron.addPublication("aeron:udp?endpoint=" + neverOpen, STREAM);
+        final Publication publication = aeron.addPublication("aeron:udp?endpoint=" + endpoint, STREAM);
+        final Subscription first = receiver.addSubscription(publication.channel(), STREAM);
+        Await.until(60, () -> "connected", publication::isConnected);
+
+        first.close();
+        Await.until(60, () -> "a closed port", () -> sender.isPortClosed(endpoint));
+        assertFalse(sender.isPortClosed(neverOpen));
+
+        receiver.addSubscription(publication.channel(), STREAM);
+        Await.until(60, () -> "an open port", () -> !sender.isPortClosed(endpoint));
+        assertEquals(List.of(), failures);
     }
 
     /** A follower that rejoins receives the log on the same port as before. */
