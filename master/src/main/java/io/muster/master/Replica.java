@@ -49,9 +49,12 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import org.agrona.concurrent.errors.DistinctErrorLog;
 
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The Aeron Cluster member of this process: media driver, archive, consensus module and service container. In a compact
@@ -112,6 +115,7 @@ public final class Replica implements AutoCloseable
     private volatile ConsensusModule consensusModule;
     private volatile AutoCloseable runningConsensusModule;
     private ClusteredServiceContainer container;
+    private boolean isReference;
     private volatile boolean isLaunching;
     private volatile boolean isClosing;
 
@@ -132,9 +136,13 @@ public final class Replica implements AutoCloseable
         this.onFailure = onFailure;
     }
 
-    /** Launches everything. If that fails, {@link #close} closes what was launched. */
+    /**
+     * Launches a member for the benchmark's reference, which detects a crash only by silence, as Aeron Cluster does. If
+     * the launch fails, {@link #close} closes what was launched.
+     */
     public Replica launch(final ClusteredService service)
     {
+        isReference = true;
         launchArchive();
         join(service, () -> settings.node.idleMaxNs, () -> 0, () -> false, settings.engine::silenceMaxMs);
         return this;
@@ -419,7 +427,7 @@ public final class Replica implements AutoCloseable
 
     private ConsensusModule.Context consensusContext()
     {
-        return elections.addTo(new ConsensusModule.Context())
+        return elections.addTo(new ConsensusModule.Context(), isReference ? (endpoint) -> false : hasClosedPort())
             .aeronDirectoryName(settings.aeronDir.toString())
             .clusterDir(settings.clusterDir())
             .clusterMemberId(settings.member.memberId())
@@ -448,6 +456,15 @@ public final class Replica implements AutoCloseable
                 new UnsafeBuffer(ByteBuffer.allocateDirect(ERROR_LOG_BYTES)), MonotonicEpochClock.INSTANCE))
             .terminationHook(() -> onTermination("the consensus module terminated itself"))
             .errorHandler(new DiskErrorHandler(this::onClusterError));
+    }
+
+    /** Tests a member by its consensus endpoint. Its machine sends few refusals, which the digests may use up. */
+    private Predicate<String> hasClosedPort()
+    {
+        final Map<String, String> witnesses = new HashMap<>();
+        settings.members.all().forEach(
+            (member) -> witnesses.put(member.endpoint(ReplicaPort.CONSENSUS), member.endpoint(ReplicaPort.WITNESS)));
+        return (consensus) -> threads.isPortClosed(consensus) || threads.isPortClosed(witnesses.get(consensus));
     }
 
     private ClusteredServiceContainer.Context containerContext(final ClusteredService service)

@@ -20,10 +20,13 @@ public final class ConsensusAgent
 {
     private static final Field AGENT = field(ConsensusModule.class, "conductor");
     private static final Field MEMBERS = field(AGENT.getType(), "activeMembers");
+    private static final long LEADER_OFFSET = UnsafeApi.objectFieldOffset(field(AGENT.getType(), "leaderMember"));
     private static final Field ADAPTER = field(AGENT.getType(), "consensusAdapter");
     private static final Field ELECTION = field(AGENT.getType(), "election");
     private static final long COMMIT_OFFSET =
         UnsafeApi.objectFieldOffset(field(ELECTION.getType(), "notifiedCommitPosition"));
+    private static final long ABSENT_OFFSET =
+        UnsafeApi.objectFieldOffset(field(ELECTION.getType(), "gracefulClosedLeaderId"));
     private static final long ASSEMBLER_OFFSET =
         UnsafeApi.objectFieldOffset(field(ADAPTER.getType(), "fragmentAssembler"));
     private static final long TIMEOUT_OFFSET =
@@ -67,6 +70,25 @@ public final class ConsensusAgent
     boolean hasCommitPosition()
     {
         return UnsafeApi.getLong(read(agent.join(), ELECTION), COMMIT_OFFSET) != 0;
+    }
+
+    /** Returns the winner of the last election that has ended, and before that this member. */
+    ClusterMember leader()
+    {
+        return (ClusterMember)UnsafeApi.getReference(agent.join(), LEADER_OFFSET);
+    }
+
+    /**
+     * Lets the running election stop waiting for a member, as after an orderly stop of the leader. A winner still needs
+     * the votes of a majority of all members. Aeron waits for the member again as soon as it takes part.
+     */
+    void electWithout(final int memberId)
+    {
+        final Object election = read(agent.join(), ELECTION);
+        if (election != null)
+        {
+            UnsafeApi.putInt(election, ABSENT_OFFSET, memberId);
+        }
     }
 
     /** Offers a message to another member. The message is dropped if there is no connection. */

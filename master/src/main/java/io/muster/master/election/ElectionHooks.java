@@ -1,11 +1,14 @@
 package io.muster.master.election;
 
+import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.muster.master.handover.NominationDelay;
 
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The objects that the consensus module shares with the service.
@@ -22,19 +25,24 @@ public record ElectionHooks(NominationDelay nominationDelay, ConsensusWatch watc
         this(new NominationDelay(), new ConsensusWatch(), new ConsensusAgent());
     }
 
-    /** Lets a consensus module use them. */
-    public ConsensusModule.Context addTo(final ConsensusModule.Context context)
+    /** Lets a consensus module use them. @param isPortClosed true for the consensus endpoint of a dead member. */
+    public ConsensusModule.Context addTo(final ConsensusModule.Context context, final Predicate<String> isPortClosed)
     {
         return context.random(nominationDelay).threadFactory(agent::newThread)
-            .clusterTimeConsumerSupplier(this::cycles);
+            .clusterTimeConsumerSupplier((concluded) -> cycles(concluded, isPortClosed));
     }
 
     /** Returns the listener for the duty cycles of a module that is being created. */
-    private LongConsumer cycles(final ConsensusModule.Context context)
+    private LongConsumer cycles(final ConsensusModule.Context context, final Predicate<String> isPortClosed)
     {
         nominationDelay.relativeTo(context::electionTimeoutNs);
         final Supplier<ElectionState> state = () -> ElectionState.get(context.electionStateCounter());
-        final TermPatience patience = new TermPatience(context.leaderHeartbeatTimeoutNs(), agent::setSilenceTimeout);
+        final int[] memberIds =
+            Stream.of(ClusterMember.parse(context.clusterMembers())).mapToInt(ClusterMember::id).toArray();
+        final DeadLeader deadLeader = new DeadLeader(context.clusterMemberId(), memberIds,
+            context.leaderHeartbeatIntervalNs(), nominationDelay, agent::electWithout);
+        final TermPatience patience = new TermPatience(context.leaderHeartbeatTimeoutNs(),
+            (timeoutNs) -> agent.setSilenceTimeout(deadLeader.silenceTimeoutNs(timeoutNs)));
         final VoteGuard guard = new VoteGuard(context.clusterMemberId(), context.nodeStateFile(), state, agent::offer);
         final CommitWait commitWait = new CommitWait();
         agent.intercept((handler) -> commitWait.before(guard.before(handler)));
@@ -42,7 +50,10 @@ public record ElectionHooks(NominationDelay nominationDelay, ConsensusWatch watc
         {
             guard.onCycle();
             commitWait.onCycle(state.get() == ElectionState.FOLLOWER_REPLAY && !agent.hasCommitPosition(), cycleMs);
-            patience.onCycle(state.get() == ElectionState.CLOSED, context.commitPositionCounter().get(), cycleMs);
+            final boolean isInTerm = state.get() == ElectionState.CLOSED;
+            final ClusterMember leader = agent.leader();
+            deadLeader.onCycle(isInTerm, leader.id(), isPortClosed.test(leader.consensusEndpoint()));
+            patience.onCycle(isInTerm, context.commitPositionCounter().get(), cycleMs);
         }));
     }
 }

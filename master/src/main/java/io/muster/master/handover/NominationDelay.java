@@ -16,6 +16,9 @@ import java.util.function.LongSupplier;
  */
 public final class NominationDelay extends Random
 {
+    /** For {@link #rankNext}: the next delay is random. */
+    public static final int NO_RANK = -1;
+
     /**
      * Followers notice the end of the leader's log up to 100 ms after the leader itself, which must not win by that.
      * This time does not depend on the election timeout, which is longer on a slow machine.
@@ -23,6 +26,7 @@ public final class NominationDelay extends Random
     private static final double LAST_NS = TimeUnit.MILLISECONDS.toNanos(750);
     private static final long serialVersionUID = 1L;
 
+    private int rank = NO_RANK;
     private volatile boolean isFirst;
     private transient LongSupplier electionTimeoutNs = () -> 2 * TimeUnit.SECONDS.toNanos(1);
     private volatile long expiryNs = RunClock.INSTANCE.nanoTime();
@@ -47,6 +51,15 @@ public final class NominationDelay extends Random
         expiryNs = untilNs;
     }
 
+    /**
+     * Replaces the next random delay by a place in a fixed order, from 0. Later delays are random again, so an order
+     * that lets two candidates collide does so only once. Called by the consensus module's thread.
+     */
+    public void rankNext(final int newRank)
+    {
+        rank = newRank;
+    }
+
     /** Makes the delay random again. */
     void reset()
     {
@@ -58,7 +71,9 @@ public final class NominationDelay extends Random
     {
         if (RunClock.INSTANCE.nanoTime() - expiryNs >= 0)
         {
-            return super.nextDouble();
+            final double factor = rank == NO_RANK ? super.nextDouble() : rank;
+            rank = NO_RANK;
+            return factor;
         }
         return isFirst ? 0 : LAST_NS / (electionTimeoutNs.getAsLong() / 2.0);
     }
