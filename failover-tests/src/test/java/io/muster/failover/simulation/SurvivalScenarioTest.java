@@ -9,6 +9,8 @@ import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.failover.simulation.scan.TableScan;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.function.BooleanSupplier;
 
@@ -43,6 +45,54 @@ class SurvivalScenarioTest
         primary.start(0);
         awaitStandby();
         assertPlaysOn();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { true, false })
+    void shouldNotWaitForTheTimeoutIfAKilledNodeHasAClosedPort(final boolean isPrimaryKilled)
+    {
+        final SimulatedNode primary = startWithStandby();
+        final SimulatedNode standby = nodeOf((int)standbys.get(instanceId, "node"));
+        (isPrimaryKilled ? primary : standby).kill();
+        closePorts(primary, standby);
+        play();
+
+        world.await("Scenario", 250, () -> standbys.get(instanceId, "node") == 0, "the pair waits for its timeout");
+        await(() -> player.answeredInputs() == inputs);
+        assertEquals(isPrimaryKilled ? standby : primary, nodeOfInstance());
+    }
+
+    @Test
+    void shouldKeepAPairWhosePortsOnlySeemClosed()
+    {
+        final SimulatedNode primary = startWithStandby();
+        final long epoch = standbys.get(instanceId, "epoch");
+        world.nodes().forEach((node) -> node.backPressure(0));
+        closePorts(primary, nodeOf((int)standbys.get(instanceId, "node")));
+        world.run(5_000);
+
+        assertPlaysOn();
+        assertEquals(epoch, standbys.get(instanceId, "epoch"));
+    }
+
+    @Test
+    void shouldLoseNoInputIfAPausedPrimaryIsTakenForDead()
+    {
+        final SimulatedNode primary = startWithStandby();
+        closePorts(primary, nodeOf((int)standbys.get(instanceId, "node")));
+        play();
+        primary.pauseUntil(world.schedule().nowNs() + 300 * SimulatedWorld.MS);
+        play();
+        world.run(2_000);
+
+        assertNotEquals(primary, nodeOfInstance());
+        assertPlaysOn();
+    }
+
+    private static void closePorts(final SimulatedNode one, final SimulatedNode other)
+    {
+        ((SimulatedGameNode)one).setPortClosed(other.nodeId(), true);
+        ((SimulatedGameNode)other).setPortClosed(one.nodeId(), true);
     }
 
     @Test

@@ -173,6 +173,7 @@ public final class GameNode implements Node
             (instanceId) -> endFatal(instanceId, host.agent(), saves.channel()));
 
         host.workers().forEach((worker) -> worker.join(local));
+        host.workers().forEach((worker) -> worker.watchPorts(threads::isPortClosed));
         // These close in the reverse order: games save as they end, and the game agent still carries their writes.
         resources.add(threads.run(host.agent(), onFailure));
         resources.add(threads.restWhile(() -> counters.value("instances") == 0));

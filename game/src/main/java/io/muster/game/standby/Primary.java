@@ -276,8 +276,9 @@ final class Primary implements StepRecorder
         }
 
         final long timeoutNs = isHolding() ? context.timeoutNs * 2 / 3 : context.timeoutNs * SEED_TIMEOUTS;
-        if (isRecording() &&
-            (timeNs - answeredNs > timeoutNs || sender.stream.size() > StandbyContext.STREAM_BYTES_MAX))
+        final long silenceNs = timeNs - answeredNs;
+        if (isRecording() && (silenceNs > timeoutNs || context.isPeerDead(pair, silenceNs) ||
+            sender.stream.size() > StandbyContext.STREAM_BYTES_MAX))
         {
             fail(isStateSent ? RefusalCode.STANDBY_DIVERGED : RefusalCode.STANDBY_SILENT);
         }

@@ -19,6 +19,8 @@ final class Standby
     /** The position up to which the steps were applied with the same results as on the primary. */
     private long verified;
     private long heardNs;
+    /** True if this standby has asked to take over since the last packet. It asks again only after the timeout. */
+    private boolean hasAsked;
     private boolean hasFailed;
 
     Standby(final Pair pair, final StandbyContext context, final long nowNs)
@@ -38,6 +40,7 @@ final class Standby
             return;
         }
         heardNs = nowNs;
+        hasAsked = false;
         final long known = stream.end() - packet.position();
         packet.wrapBytes(bytes);
         if (known >= 0 && known < bytes.capacity())
@@ -72,8 +75,10 @@ final class Standby
     void poll(final long nowNs, final long pausedNs)
     {
         heardNs += Math.min(nowNs - heardNs, pausedNs);
-        if (follower.isHeld && !hasFailed && nowNs - heardNs >= context.timeoutNs)
+        if (follower.isHeld && !hasFailed &&
+            (nowNs - heardNs >= context.timeoutNs || !hasAsked && context.isPeerDead(pair, nowNs - heardNs)))
         {
+            hasAsked = true;
             heardNs = nowNs;
             context.messages.primarySilent(pair);
         }

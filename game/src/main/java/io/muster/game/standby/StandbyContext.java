@@ -12,12 +12,15 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 
 /** The objects that the primaries and standbys of one worker share. */
 final class StandbyContext
 {
     /** Limit of the steps that one node of a pair keeps for the other. Beyond it the pair ends. */
     static final int STREAM_BYTES_MAX = 32 << 20;
+    /** The longest time between two packets of a pair whose nodes both run on time. */
+    private static final long HEARTBEAT_GAP_NS = StepSender.INTERVAL_NS + Standbys.POLL_NS;
 
     final ExpandableArrayBuffer scratch = new ExpandableArrayBuffer();
     final SeatPackets packets = new SeatPackets();
@@ -29,6 +32,7 @@ final class StandbyContext
     final Long2ObjectHashMap<Primary> primaries = new Long2ObjectHashMap<>();
     final Executor loader;
     final long timeoutNs;
+    Predicate<String> isPortClosed = (endpoint) -> false;
 
     /** The primary whose instance was called last. Its output may still be in {@link #held}. */
     private Primary current;
@@ -45,6 +49,12 @@ final class StandbyContext
         messages = new PairMessages(toPeers, host);
         disks = new DiskStandbys(this, saves);
         timeoutNs = host.limits().standbyTimeoutNs();
+    }
+
+    /** True if the other process seems to have ended. A closed port may be a false sign, so it needs silence too. */
+    boolean isPeerDead(final Pair pair, final long silenceNs)
+    {
+        return silenceNs > HEARTBEAT_GAP_NS && isPortClosed.test(pair.peerEndpoint());
     }
 
     /** Lets the last primary take its output, before another is called. @param next null for none. */

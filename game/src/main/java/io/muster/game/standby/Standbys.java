@@ -24,6 +24,7 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 
 /** The primaries, standbys and saved games of one worker. It passes them the master's events and their packets. */
 public final class Standbys
@@ -57,6 +58,12 @@ public final class Standbys
         primaries = context.primaries;
         disks = context.disks;
         resuming = new ResumingGames(context);
+    }
+
+    /** Lets pairs end sooner whose other node has a closed port. Called before the start. */
+    public void watchPorts(final Predicate<String> isPortClosed)
+    {
+        context.isPortClosed = isPortClosed;
     }
 
     /** True for the packets between game nodes. */
@@ -98,7 +105,7 @@ public final class Standbys
         if (instance != null && event.nodeId() != 0)
         {
             primaries.computeIfAbsent(instance.id(), (final long id) -> new Primary(instance, false, context, nowNs))
-                .pairWith(new Pair(event.instanceId(), event.epoch(), event.nodeId()), nowNs);
+                .pairWith(new Pair(event.instanceId(), event.epoch(), event.nodeId(), event.playEndpoint()), nowNs);
         }
     }
 
@@ -118,7 +125,7 @@ public final class Standbys
 
     public void on(final StartStandbyDecoder event, final long nowNs)
     {
-        final Pair pair = new Pair(event.instanceId(), event.epoch(), event.nodeId());
+        final Pair pair = new Pair(event.instanceId(), event.epoch(), event.nodeId(), event.playEndpoint());
         standbys.put(pair.instanceId(), new Standby(pair, context, nowNs));
         host.counters().standbys.increment();
     }

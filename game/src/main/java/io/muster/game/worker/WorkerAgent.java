@@ -20,6 +20,7 @@ import org.agrona.concurrent.NanoClock;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -101,6 +102,12 @@ public final class WorkerAgent implements Agent
         toPlayers.nameFrontNode(local::sessionNodeId);
         pace = local.pace;
         pace.addWorker(() -> dueNs);
+    }
+
+    /** As {@link Standbys#watchPorts}. */
+    public void watchPorts(final Predicate<String> isPortClosed)
+    {
+        standbys.watchPorts(isPortClosed);
     }
 
     /** Returns the instances whose ticks took the most time. Any thread may read them. */

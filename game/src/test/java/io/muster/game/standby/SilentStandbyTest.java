@@ -14,7 +14,7 @@ class SilentStandbyTest
     private static final int INTERVALS = 30;
 
     private final RingBuffer link = WorkerChannel.ofBytes(1 << 18, 1 << 22).toPlayers();
-    private final StepSender sender = new StepSender(new Pair(7, 1, 22), new PairMessages(link, null), 0);
+    private final StepSender sender = new StepSender(new Pair(7, 1, 22, "play:22"), new PairMessages(link, null), 0);
 
     @Test
     void shouldRepeatASeedOnlyOnceUntilTheStandbyAnswers()

@@ -15,6 +15,8 @@ import static io.muster.failover.simulation.world.SimulatedWorld.MS;
 /**
  * Cuts each game node in turn off from the masters and from its standbys, while the session nodes still reach it. A
  * fault of a plan cuts one link, so there a primary hardly ever has players while its standby takes over.
+ * <p>
+ * In the first of three turns the game nodes take each other's ports for closed, also after the links are back.
  */
 public final class IsolationFeature implements SimulatedFeature
 {
@@ -50,9 +52,21 @@ public final class IsolationFeature implements SimulatedFeature
         if (!isHealed)
         {
             final int node = gameNodes.get(turn % gameNodes.size());
+            setPortsClosed(turn % 3 == 0);
             forEachLink(node, world.cluster().network()::disconnect);
             world.schedule().schedule(PHASE_NS, () -> forEachLink(node, world.cluster().network()::reconnect));
             world.schedule().schedule(2 * PHASE_NS, () -> isolate(turn + 1));
+        }
+    }
+
+    private void setPortsClosed(final boolean areClosed)
+    {
+        for (final SimulatedNode node : world.nodes())
+        {
+            if (node instanceof SimulatedGameNode game)
+            {
+                world.nodes().forEach((peer) -> game.setPortClosed(peer.nodeId(), areClosed));
+            }
         }
     }
 
@@ -70,5 +84,6 @@ public final class IsolationFeature implements SimulatedFeature
     public void heal()
     {
         isHealed = true;
+        setPortsClosed(false);
     }
 }

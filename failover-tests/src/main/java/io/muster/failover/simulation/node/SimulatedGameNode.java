@@ -57,6 +57,7 @@ public final class SimulatedGameNode extends SimulatedNode
     private final SimulatedSpoolDisk disk = new SimulatedSpoolDisk();
     private final SimulatedSpoolDisk savesDisk = new SimulatedSpoolDisk();
     private final Set<String> durableTypes = new HashSet<>();
+    private final Set<String> closedPorts = new HashSet<>();
     /** The last duty cycles of the processes that were killed. */
     private final Set<Long> killedCycles = new HashSet<>();
     private final List<GameType> types;
@@ -123,6 +124,20 @@ public final class SimulatedGameNode extends SimulatedNode
             saveChannel, new EventSender(nodeId(), settings.eventRingBytes, this::epochMs),
             new Random(nodeId() + epochMs()), new GameFailureReports()), ServiceTools.inline(nodeId(), services));
         host.workers().forEach((worker) -> worker.join(local));
+        host.workers().forEach((worker) -> worker.watchPorts(closedPorts::contains));
+    }
+
+    /** Lets the port of another game node seem closed or open to this node, whatever the state of that node is. */
+    public void setPortClosed(final int peerId, final boolean isClosed)
+    {
+        if (isClosed)
+        {
+            closedPorts.add("play:" + peerId);
+        }
+        else
+        {
+            closedPorts.remove("play:" + peerId);
+        }
     }
 
     /** Lets this node name a session node as that of its process, to which players then move. */
