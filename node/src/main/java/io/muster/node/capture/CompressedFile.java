@@ -1,9 +1,10 @@
 package io.muster.node.capture;
 
 import com.github.luben.zstd.Zstd;
-import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import com.github.luben.zstd.util.Native;
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,12 +22,14 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * A closed file of a capture as a ZIP archive. Each entry has the next block of the file as a frame of Zstandard, so a
- * reader can go to any offset, and damage costs one block. {@code unzip -p | zstd -d} gives the original file.
+ * reader can go to any offset, and damage costs one block. {@code unzip -p | zstd -d} gives the original file. Where the
+ * native library does not load, the entries are deflated.
  */
 final class CompressedFile implements AutoCloseable
 {
     static final String SUFFIX = ".zip";
 
+    private static final String FRAME = ".zst";
     private static final int BLOCK_BYTES = 1 << 20;
     /** Stands for the bytes of a damaged block. These form no valid document, and no end of the file. */
     private static final byte DAMAGED = 1;
@@ -41,7 +44,26 @@ final class CompressedFile implements AutoCloseable
     {
         zip = new ZipFile(path.toFile());
         blocks = zip.stream().toList();
+        if (!blocks.isEmpty() && blocks.get(0).getName().endsWith(FRAME) && !hasZstd())
+        {
+            zip.close();
+            throw ErrorCode.DIRECTORY_UNWRITABLE.exception("cannot read " + path + ": the library of Zstandard does " +
+                "not load from the temporary directory; name another with JAVA_TOOL_OPTIONS=-DZstdTempFolder=DIR");
+        }
         size = blocks.isEmpty() ? 0 : (blocks.size() - 1L) * BLOCK_BYTES + load(blocks.size() - 1);
+    }
+
+    private static boolean hasZstd()
+    {
+        try
+        {
+            Native.load();
+            return true;
+        }
+        catch (final LinkageError ex)
+        {
+            return false;
+        }
     }
 
     /** Returns the name that a file has after its compression. */
@@ -66,7 +88,7 @@ final class CompressedFile implements AutoCloseable
     static void compress(final Path plain) throws IOException
     {
         final FileTime written = Files.getLastModifiedTime(plain);
-        DurableFiles.write(of(plain), (out) -> write(plain, out));
+        DurableFiles.write(of(plain), (out) -> write(plain, out, hasZstd()));
         Files.setLastModifiedTime(of(plain), written);
         if (!Files.deleteIfExists(plain))
         {
@@ -75,25 +97,22 @@ final class CompressedFile implements AutoCloseable
         }
     }
 
-    private static void write(final Path plain, final OutputStream to) throws IOException
+    static void write(final Path plain, final OutputStream to, final boolean hasZstd) throws IOException
     {
-        try (InputStream in = Files.newInputStream(plain); ZstdCompressCtx zstd = new ZstdCompressCtx().setLevel(1))
+        try (InputStream in = Files.newInputStream(plain))
         {
             final ZipOutputStream out = new ZipOutputStream(to);
             final byte[] bytes = new byte[BLOCK_BYTES];
-            final byte[] frame = new byte[(int)Zstd.compressBound(BLOCK_BYTES)];
-            out.setLevel(Deflater.NO_COMPRESSION);
+            final byte[] entry = hasZstd ? new byte[(int)Zstd.compressBound(BLOCK_BYTES)] : bytes;
+            out.setLevel(hasZstd ? Deflater.NO_COMPRESSION : Deflater.BEST_SPEED);
             for (int number = 0, length; (length = in.readNBytes(bytes, 0, BLOCK_BYTES)) > 0; number++)
             {
-                out.putNextEntry(new ZipEntry(number + ".zst"));
-                out.write(frame, 0, zstd.compressByteArray(frame, 0, frame.length, bytes, 0, length));
+                out.putNextEntry(new ZipEntry(number + (hasZstd ? FRAME : "")));
+                out.write(entry, 0,
+                    hasZstd ? (int)Zstd.compressByteArray(entry, 0, entry.length, bytes, 0, length, 1) : length);
             }
             out.finish();
             out.flush();
-        }
-        catch (final LinkageError ex)
-        {
-            throw new IOException("the native library of Zstandard does not load", ex);
         }
     }
 
@@ -125,7 +144,9 @@ final class CompressedFile implements AutoCloseable
     {
         loaded = number;
         Arrays.fill(block, DAMAGED);
-        try (InputStream in = new ZstdInputStreamNoFinalizer(zip.getInputStream(blocks.get(number))))
+        final ZipEntry entry = blocks.get(number);
+        try (InputStream stored = zip.getInputStream(entry);
+            InputStream in = entry.getName().endsWith(FRAME) ? new ZstdInputStreamNoFinalizer(stored) : stored)
         {
             return in.readNBytes(block, 0, BLOCK_BYTES);
         }

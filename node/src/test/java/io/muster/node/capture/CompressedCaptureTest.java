@@ -4,6 +4,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -92,6 +93,19 @@ class CompressedCaptureTest extends CaptureFixture
         Files.write(first(), Arrays.copyOf(bytes, bytes.length / 2));
 
         assertTrue(salvaged() > 0);
+    }
+
+    @Test
+    void shouldReadAFileOfANodeWithoutTheNativeLibrary() throws IOException
+    {
+        final Path plain = CaptureFileReader.list(dir).get(1);
+        try (OutputStream out = Files.newOutputStream(CompressedFile.of(plain)))
+        {
+            CompressedFile.write(plain, out, false);
+        }
+        Files.delete(plain);
+
+        assertEquals(MESSAGES, readAll().size());
     }
 
     private int salvaged()

@@ -41,9 +41,12 @@ final class ChildProcess
         try
         {
             final Path temporary = Files.createTempDirectory(ScratchDirectory.ofThisProcess(), "muster-replay-");
+            // The disk of the data may not be allowed to execute a native library.
+            final String library =
+                "-DZstdTempFolder=" + System.getProperty("ZstdTempFolder", ScratchDirectory.ofSystem().toString());
             process = new ProcessBuilder(JvmCommandLine.command(mainClass, JvmCommandLine.quickStart(Stream.concat(
-                Stream.of("-Xms16m", HEAP, "-Djava.io.tmpdir=" + temporary), Stream.of(flags)).toArray(String[]::new))))
-                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+                Stream.of("-Xms16m", HEAP, "-Djava.io.tmpdir=" + temporary, library), Stream.of(flags))
+                .toArray(String[]::new)))).redirectError(ProcessBuilder.Redirect.INHERIT).start();
             process.onExit().thenRun(() -> IoUtil.delete(temporary.toFile(), true));
             replies = process.inputReader(StandardCharsets.UTF_8);
         }
