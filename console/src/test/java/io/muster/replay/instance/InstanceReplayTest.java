@@ -265,6 +265,7 @@ class InstanceReplayTest
         }
         final byte[] bytes = Files.readAllBytes(file);
         int damaged = 0;
+        int noted = 0;
         for (int offset = 70_000; offset < 74_000; offset += 97)
         {
             final byte[] altered = bytes.clone();
@@ -274,8 +275,10 @@ class InstanceReplayTest
             damaged += status == 3 && err.toString().contains("M0232 " + file + ": ") ? 1 : 0;
             assertTrue(status == 0 || status == 3, err::toString);
             run("replay", "instance", dir.toString(), "--salvage", "--instance", "1", "--json");
+            noted += assertThrows(CodedException.class, () -> replay(999, FAIR).salvage().run())
+                .getMessage().contains("corrupt data was skipped") ? 1 : 0;
         }
-        assertTrue(damaged > 20, damaged + " reported");
+        assertTrue(damaged > 20 && noted > 0, damaged + " reported, " + noted + " noted by --salvage");
     }
 
     private InstanceReplay replay(final long instanceId, final GameType type)

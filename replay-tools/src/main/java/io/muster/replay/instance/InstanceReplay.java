@@ -56,6 +56,8 @@ public final class InstanceReplay
     /** Null unless the caller has already found the parts. */
     private List<JournalPart> knownParts;
     private boolean isSalvaged;
+    /** The first corruption that was skipped, which may have hidden the end of the instance; or null. */
+    private String skipped;
     private Consumer<String> storeSteps = (line) -> {};
     private Consumer<String> logLines = (line) -> {};
     private JournalReplay rerun;
@@ -247,7 +249,7 @@ public final class InstanceReplay
         if (messages == 0)
         {
             throw ErrorCode.NO_INSTANCE.exception("instance " + instanceId + " is not in " + part.capture() +
-                "; muster replay instance without --instance lists those that are");
+                "; " + (skipped == null ? "muster replay instance without --instance lists those that are" : skipped));
         }
         if (rerun.game() == null && rerun.difference() == null && rerun.startFailure() != null)
         {
@@ -274,6 +276,11 @@ public final class InstanceReplay
             if (reader.corruption() != null && !isSalvaged && rerun.difference() == null)
             {
                 throw ErrorCode.LOG_CORRUPT.exception(reader.corruption() + " (--salvage continues after it)");
+            }
+            if (reader.corruption() != null && isSalvaged && skipped == null)
+            {
+                skipped = "corrupt data was skipped: " + reader.corruption();
+                notes.add(skipped);
             }
         }
         catch (final JournalException ex)
