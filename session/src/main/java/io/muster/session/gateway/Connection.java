@@ -54,6 +54,8 @@ final class Connection
     boolean isIdle;
     /** The time of the accept, of the last request to the site, or of the last part of a reply. */
     long activeNs;
+    /** The last sweep has found the player silent for too long, and nothing was read since. */
+    boolean isOverdue;
     boolean isHeartbeatPending;
     boolean isCounted;
     boolean isOpen;

@@ -91,6 +91,7 @@ final class FrameFilter
     {
         final long nowNs = clock.nanoTime();
         connection.receivedNs = nowNs;
+        connection.isOverdue = false;
         connection.bytesFullNs =
             limits.receivedBytes.take(connection.bytesFullNs, nowNs, Math.max(bytes, READ_BYTES_MIN));
         pauseIfDue(connection);
@@ -211,7 +212,12 @@ final class FrameFilter
         writer.closeIfTooSlow(connection);
         if (!connection.isPaused && nowNs - connection.receivedNs > settings.silenceMaxNs)
         {
-            writer.close(connection, RefusalCode.HEARTBEAT_MISSED);
+            // A loop that is behind may have left the player's bytes in the socket. It reads before the next sweep.
+            if (connection.isOverdue)
+            {
+                writer.close(connection, RefusalCode.HEARTBEAT_MISSED);
+            }
+            connection.isOverdue = true;
             return;
         }
         if (connection.isPaused && isReadDue(connection))

@@ -19,6 +19,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PoolArenaMetric;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
+import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -128,6 +129,29 @@ class SlowReaderTest
         final ByteBuf sent = other.readOutbound();
         assertEquals(Framing.SOFH_LENGTH + checkIn.length, sent.readableBytes());
         sent.release();
+    }
+
+    @Test
+    void shouldNotTakeItsOwnDelayForTheSilenceOfAPlayer()
+    {
+        final CachedNanoClock clock = new CachedNanoClock();
+        final GatewaySettings settings = new GatewaySettings(Settings.of(null, Map.of()));
+        final FrameFilter filter = new FrameFilter(clock, settings, null, gatewayCounters, writer, null);
+        final EmbeddedChannel channel = new EmbeddedChannel();
+        final Connection connection = tableOf(2).add(channel, InetAddress.getLoopbackAddress(), Framing.WEB_SOCKET);
+        connection.open(0);
+
+        for (int pass = 0; pass < 2; pass++)
+        {
+            filter.onRead(connection, 1);
+            clock.advance(2 * settings.silenceMaxNs);
+            filter.sweep(connection);
+            assertFalse(connection.isClosing);
+        }
+        filter.sweep(connection);
+
+        assertTrue(connection.isClosing);
+        channel.releaseOutbound();
     }
 
     private ConnectionTable tableOf(final int slots)
