@@ -29,8 +29,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * workers.
  * <p>
  * While the link's window is full, the workers' commands stay in their ring buffers. So do their packets while a
- * session node of this process is behind. Packets to other processes are dropped when they cannot be sent at once: the
- * worker retains outputs until they are acknowledged.
+ * receiver is behind. Packets for another process that has stopped reading are dropped: the worker retains outputs
+ * until they are acknowledged.
  */
 public final class GameAgent implements Agent
 {

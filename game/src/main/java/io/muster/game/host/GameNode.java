@@ -66,6 +66,8 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** A game node: a media driver, the game agent, workers for instances, threads that load games, and the spool. */
 public final class GameNode implements Node
@@ -172,8 +174,7 @@ public final class GameNode implements Node
             .mapToLong(WorkerAgent::calledInstanceId).findFirst().orElse(loaders.instanceOf(thread)),
             (instanceId) -> endFatal(instanceId, host.agent(), saves.channel()));
 
-        host.workers().forEach((worker) -> worker.join(local));
-        host.workers().forEach((worker) -> worker.watchPorts(threads::isPortClosed));
+        host.workers().forEach((worker) -> connect(worker, local, threads));
         // These close in the reverse order: games save as they end, and the game agent still carries their writes.
         resources.add(threads.run(host.agent(), onFailure));
         resources.add(threads.restWhile(() -> counters.value("instances") == 0));
@@ -230,6 +231,17 @@ public final class GameNode implements Node
     {
         return new MasterFiles(new VersionTransfer(link.members.all(), node.status.tokenFile()),
             (types) -> gameTypes.checkVersion(types, spool.channel().isServed), threads::wake);
+    }
+
+    private static void connect(final WorkerAgent worker, final LocalPeers local, final NodeThreads threads)
+    {
+        worker.join(local);
+        worker.watchPorts(threads::isPortClosed);
+        worker.waitForAgentWith(() ->
+        {
+            threads.wake();
+            LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(200));
+        });
     }
 
     private ServiceTools serviceTools(final NodeThreads threads)

@@ -34,7 +34,10 @@ public final class PlayPublisher
     private final InstanceCounters counters;
     private final TickPackets tickPackets;
     private IntSupplier frontNodeId = () -> 0;
+    /** Null where no other thread reads the ring. */
+    private RoomWait roomWait;
     private boolean isInTick;
+    private boolean hasLackedRoom;
 
     public PlayPublisher(final RingBuffer ring, final InstanceCounters counters)
     {
@@ -68,9 +71,33 @@ public final class PlayPublisher
         frontNodeId = nodeId;
     }
 
+    /** Lets outputs and states wait for room. Called before the start. */
+    public void waitWith(final RoomWait wait)
+    {
+        roomWait = wait;
+    }
+
+    /** Begins a duty cycle of the worker. */
+    public void beginCycle()
+    {
+        if (roomWait != null)
+        {
+            roomWait.beginCycle();
+        }
+    }
+
+    private void awaitRoom()
+    {
+        if (roomWait != null)
+        {
+            roomWait.await(ring);
+        }
+    }
+
     /** Sends a packet that was held, or drops it if there is no room. */
     public void forward(final int nodeId, final DirectBuffer packet, final int offset, final int length)
     {
+        awaitRoom();
         if (!ring.write(nodeId, packet, offset, length))
         {
             counters.outputsBackPressured.increment();
@@ -81,6 +108,13 @@ public final class PlayPublisher
     void beginTick()
     {
         isInTick = true;
+        hasLackedRoom = false;
+    }
+
+    /** True if a packet has found no room since {@link #beginTick}. */
+    boolean hasLackedRoom()
+    {
+        return hasLackedRoom;
     }
 
     void endTick()
@@ -235,6 +269,7 @@ public final class PlayPublisher
     private DeliveriesEncoder collect(
         final long instanceId, final Seat seat, final DirectBuffer payload, final int offset, final int length)
     {
+        awaitRoom();
         final DeliveriesEncoder delivery =
             isInTick && seat.supportsTickOutputs ? tickPackets.add(instanceId, seat, payload, offset, length) : null;
         return delivery == null ? null :
@@ -251,6 +286,7 @@ public final class PlayPublisher
         final int index = ring.tryClaim(nodeId, MessageHeaderEncoder.ENCODED_LENGTH + bytes);
         if (index < 0)
         {
+            hasLackedRoom = true;
             counters.outputsBackPressured.increment();
         }
         return index;

@@ -38,6 +38,8 @@ final class Seats
     private final boolean hasOwnGrace;
     private int places;
     private boolean mayHaveUnacked;
+    /** The seat at which a flush last ran out of room. The next flush begins there, so that no seat starves. */
+    private int firstFlushed;
 
     Seats(final GameSetup setup, final InstanceHost host)
     {
@@ -251,10 +253,13 @@ final class Seats
         {
             mayHaveUnacked = false;
             host.players().beginTick();
+            final int first = firstFlushed;
             for (int i = 0; i < places; i++)
             {
-                final Seat seat = seats[i];
+                final Seat seat = seats[(first + i) % places];
+                final boolean hadRoom = !host.players().hasLackedRoom();
                 seat.flush(instanceId, nowNs, host);
+                firstFlushed = hadRoom && host.players().hasLackedRoom() ? (first + i) % places : firstFlushed;
                 mayHaveUnacked |= !seat.isFullyAcked();
             }
             host.players().endTick();

@@ -4,6 +4,7 @@ import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.instance.PlayPublisher;
+import io.muster.game.instance.RoomWait;
 import io.muster.game.instance.TickWheel;
 import io.muster.game.instance.TickWheels;
 import io.muster.game.output.BufferPool;
@@ -104,6 +105,12 @@ public final class WorkerAgent implements Agent
         pace.addWorker(() -> dueNs);
     }
 
+    /** Lets this worker wait for the game agent, which must run on another thread. Called before the start. */
+    public void waitForAgentWith(final Runnable yieldToAgent)
+    {
+        toPlayers.waitWith(new RoomWait(clock, yieldToAgent));
+    }
+
     /** As {@link Standbys#watchPorts}. */
     public void watchPorts(final Predicate<String> isPortClosed)
     {
@@ -167,6 +174,7 @@ public final class WorkerAgent implements Agent
     {
         final long nowNs = clock.nanoTime();
         progress.startCycle();
+        toPlayers.beginCycle();
         final int work = !toMaster.sendWaiting() ? 0 :
             channel.saves().isStopDue && (standbys.isStopping() || channel.events().size() == 0) ? stop(nowNs) :
             fromMaster.poll(nowNs) + play(nowNs);

@@ -97,6 +97,24 @@ class TickOutputsTest
         assertEquals(List.of("1: 2 of b!", "2: 2 of b!"), wholePackets());
     }
 
+    @Test
+    void shouldBeginWithTheSeatThatFoundNoRoom()
+    {
+        final RingBuffer ring = fixture.channel.toPlayers();
+        while (ring.write(9, new UnsafeBuffer(new byte[56]), 0, 56))
+        {
+            Thread.onSpinWait();
+        }
+        fixture.input(GAME, 2, 1, "e!");
+        fixture.advance(100);
+        fixture.packets();
+
+        fixture.input(GAME, 1, 1, "e?");
+        fixture.advance(100);
+
+        assertEquals(List.of("2: 1 of e!", "1: 1 of e?"), wholePackets());
+    }
+
     /** Returns the session node, the number of deliveries and the payloads of each packet. */
     private List<String> wholePackets()
     {

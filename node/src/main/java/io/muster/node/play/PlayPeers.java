@@ -170,11 +170,13 @@ public final class PlayPeers implements AutoCloseable
         return localPeers.containsKey(nodeId);
     }
 
-    /** False while a node of this process has many packets to read. It will read them, so a sender may wait. */
+    /** False while a node has many packets to read and is reading them, so that a sender may wait. */
     public boolean hasRoom(final int nodeId)
     {
         final RingBuffer localInbox = localPeers.get(nodeId);
-        return localInbox == null || localInbox.size() < localInbox.capacity() / 2;
+        final PeerPublication peer = localInbox == null ? peers.get(nodeId) : null;
+        return localInbox != null ? localInbox.size() < localInbox.capacity() / 2 :
+            peer == null || !peer.publication.isBrieflyFull();
     }
 
     /** True if so many packets of this process wait that their senders should slow down. Any thread may call it. */

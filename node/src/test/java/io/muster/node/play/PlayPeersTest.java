@@ -117,6 +117,17 @@ class PlayPeersTest
     }
 
     @Test
+    void shouldStopWaitingForAnotherProcessThatDoesNotRead()
+    {
+        connect();
+
+        Await.until("a packet is dropped without a wait",
+            () -> game.hasRoom(SESSION) && !game.offer(SESSION, packet, 0, PACKET_BYTES_MAX), () -> {});
+
+        assertEquals(List.of(), fixture.failures);
+    }
+
+    @Test
     void shouldDropPacketsForANodeThatIsDown()
     {
         assertFalse(session.offer(GAME, packet, 0, 8));
