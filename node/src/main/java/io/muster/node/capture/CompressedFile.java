@@ -22,8 +22,8 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * A closed file of a capture as a ZIP archive. Each entry has the next block of the file as a frame of Zstandard, so a
- * reader can go to any offset, and damage costs one block. {@code unzip -p | zstd -d} gives the original file. Where the
- * native library does not load, the entries are deflated.
+ * reader can go to any offset, and damage costs one block. {@code unzip -p | zstd -d} gives the original file. Where
+ * the native library does not load, the entries are deflated.
  */
 final class CompressedFile implements AutoCloseable
 {
