@@ -153,6 +153,8 @@
         </enum>
         <type name="PlayerName" primitiveType="char" length="32" characterEncoding="UTF-8"
               description="UTF-8, padded with zeros"/>
+        <type name="RegionName" primitiveType="char" length="32" characterEncoding="UTF-8" description="The name of a region, padded with zeros"/>
+        <type name="RegionHashes" primitiveType="int64" length="8" description="Hashes of regions"/>
         <type name="MessagePart" primitiveType="char" length="64" characterEncoding="ISO-8859-1"
               description="Opaque bytes, padded with zeros"/>
         <enum name="UserState" encodingType="uint8" description="The progress of a user towards a seat">
@@ -931,6 +933,7 @@
             <validValue name="MAILS_TOO_MANY" sinceVersion="6" description="Too many mails were asked for; wait before the next one">513<?client class="final"?></validValue>
             <validValue name="EMAIL_NONE" sinceVersion="6" description="The account has no e-mail address to which mail can be sent">514<?client class="final"?></validValue>
             <validValue name="OVERLOADED" sinceVersion="6" description="The server is at its limit; retry in five seconds">520<?client class="final" marks="overload"?></validValue>
+            <validValue name="REGION_CUT" sinceVersion="7" description="This region is cut off from the rest of the cluster; retry later, or log in at another region">530<?client class="temporary"?></validValue>
         </enum>
         <enum name="VersionState" encodingType="uint8" description="The place of a version of the games in its life">
             <validValue name="JAR" description="A jar of game.jars, which was never deployed">0</validValue>
@@ -979,6 +982,7 @@
         <field name="sdkVersion" id="1" type="int32" description="The version of the client, for the operator's statistics"/>
     </sbe:message>
     <sbe:message name="SessionNodes" id="2" semanticType="session>player" description="The session nodes that are up. A client keeps the list, to connect to another node when it needs to">
+        <field name="senderNodeId" id="100" type="int32" sinceVersion="7" description="The node that sends the list. The list lacks a node that is drained"/>
         <group name="nodes" id="1" dimensionType="groupSizeEncoding">
             <field name="nodeId" id="2" type="int32"/>
             <field name="tcpPort" id="3" type="int32"/>
@@ -988,6 +992,10 @@
         <group name="webSocketUrls" id="6" dimensionType="groupSizeEncoding" sinceVersion="4" description="For nodes behind a load balancer or a path. A client connects to the URL instead of host and webSocketPort">
             <field name="nodeId" id="7" type="int32"/>
             <data name="url" id="8" type="varString" description="ws:// or wss://"/>
+        </group>
+        <group name="regions" id="101" dimensionType="groupSizeEncoding" sinceVersion="7" description="For nodes with node.region. New instances start in the region of the node that a player is connected to">
+            <field name="nodeId" id="102" type="int32"/>
+            <data name="region" id="103" type="nameString"/>
         </group>
     </sbe:message>
     <sbe:message name="Login" id="3" semanticType="player>session" description="Logs a guest in with a name. The same clientId and name again are the same guest, so a lost reply does not block a name">
@@ -1322,6 +1330,7 @@
         <field name="wantsStandby" id="2" type="BooleanType" sinceVersion="5" description="TRUE if the game asks for a standby"/>
         <field name="edition" id="100" type="uint8" sinceVersion="7" description="The edition of the game, or 0"/>
         <field name="graceSeconds" id="101" type="uint16" sinceVersion="7" description="The time for which a disconnected player keeps its seat, up to 3,600; 0 for master.grace"/>
+        <field name="allowsFarStandby" id="102" type="BooleanType" sinceVersion="7" description="TRUE if the standby may be in another region"/>
     </sbe:message>
     <sbe:message name="InstanceNotStarted" id="61" semanticType="game>master" description="The instance could not be started">
         <field name="instanceId" id="1" type="int64"/>
@@ -3642,6 +3651,7 @@
             <field name="high" id="12" type="int64"/>
             <field name="test" id="13" type="ConditionTest"/>
         </group>
+        <data name="region" id="100" type="nameString" sinceVersion="7" description="Only rooms in this region are listed; empty for all"/>
     </sbe:message>
     <sbe:message name="RoomsFound" id="441" semanticType="replica>player,session,world" sinceVersion="5" description="A page of rooms. It has fewer than roomsMax if they do not fit into one message">
         <field name="queryId" id="1" type="int64"/>
@@ -3668,6 +3678,7 @@
             <field name="name" id="13" type="Keyword"/>
         </group>
         <data name="label" id="14" type="labelBytes"/>
+        <data name="region" id="100" type="nameString" sinceVersion="7" description="The node.region of its game node, or empty"/>
     </sbe:message>
     <sbe:message name="WatchRooms" id="443" semanticType="player>session" sinceVersion="5" description="Subscribes this connection to a list of rooms">
         <?client retry="repeat" reply="RoomsChanged"?>
@@ -3682,6 +3693,7 @@
             <field name="high" id="8" type="int64"/>
             <field name="test" id="9" type="ConditionTest"/>
         </group>
+        <data name="region" id="100" type="nameString" sinceVersion="7" description="As in FindRooms"/>
     </sbe:message>
     <sbe:message name="UnwatchRooms" id="444" semanticType="player>session" sinceVersion="5" description="Ends a watch">
         <?client retry="none"?>
@@ -4569,7 +4581,7 @@
         <field name="toNodeId" id="8" type="int32" description="The target of the move; 0 for any node, -1 if a drain has given up"/>
         <field name="code" id="9" type="RefusalCode" description="The reason for which the last attempt has failed"/>
         <field name="phase" id="10" type="uint8" description="1 alone, 2 seeding, 3 ready, 4 after the end of the instance"/>
-        <field name="isWanted" id="11" type="uint8" description="1 if the game asks for a standby"/>
+        <field name="isWanted" id="11" type="uint8" description="1 if the game asks for a standby; from version 7 on, 2 if that may be in another region"/>
         <field name="attempts" id="12" type="uint8" description="Failures in a row, or ticks of the log for which a switch has waited"/>
     </sbe:message>
 
@@ -4995,6 +5007,7 @@
         <field name="startTimeoutMs" id="3" type="int32"/>
         <field name="seatsMin" id="4" type="uint8"/>
         <field name="seatsMax" id="5" type="uint8"/>
+        <field name="edition" id="100" type="uint8" sinceVersion="7" description="The edition of the game, or 0"/>
     </sbe:message>
     <sbe:message name="VersionLoaded" id="975" semanticType="game>master" sinceVersion="6" description="The node can run a version, or has failed to load it. A later message replaces an earlier one">
         <field name="version" id="1" type="Keyword"/>
@@ -5057,7 +5070,7 @@
         <field name="seatsMin" id="7" type="uint8"/>
         <field name="seatsMax" id="8" type="uint8"/>
         <field name="isLive" id="9" type="uint8" description="1 if new instances may run it"/>
-        <field name="reserved" id="10" type="uint8"/>
+        <field name="reserved" id="10" type="uint8" description="From version 7 on, the edition"/>
     </sbe:message>
     <sbe:message name="NodeVersionsRecord" id="983" semanticType="master>master" sinceVersion="6" description="The versions of a game node, with a bit for the slot of each">
         <field name="nodeId" id="1" type="int64"/>
@@ -5233,5 +5246,32 @@
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
         <field name="tickZeroMs" id="4" type="int64" description="As in GameBegun"/>
+    </sbe:message>
+
+    <!-- Regions -->
+    <sbe:message name="SetRegion" id="1100" semanticType="session,game>master" sinceVersion="7" description="Names the node.region of a node, after its registration. A session node sends it again when the order of the other regions changes">
+        <group name="nextRegions" id="1" dimensionType="groupSizeEncoding" description="The other regions that answer, nearest first. The master keeps the first eight">
+            <field name="nodeId" id="2" type="int32" description="A game node of the region"/>
+        </group>
+        <data name="region" id="3" type="nameString"/>
+    </sbe:message>
+    <sbe:message name="NodeLocated" id="1101" semanticType="master>session" sinceVersion="7" description="A node has sent SetRegion. Follows its NodeUp">
+        <field name="nodeId" id="1" type="int32"/>
+        <field name="keptMs" id="2" type="int64" description="The time for which the master keeps the users and instances of a silent region"/>
+        <data name="region" id="3" type="nameString"/>
+    </sbe:message>
+    <sbe:message name="RegionRecord" id="1102" semanticType="master>master" sinceVersion="7" description="The last SetRegion of a node">
+        <field name="nodeId" id="1" type="int64"/>
+        <field name="regionHash" id="2" type="int64" description="As in NodeRecord"/>
+        <field name="nextHashes" id="3" type="RegionHashes" description="Of the next regions, padded with zeros"/>
+        <field name="name" id="4" type="RegionName"/>
+    </sbe:message>
+    <sbe:message name="ProbeRegion" id="1103" semanticType="session>game" sinceVersion="7" description="Measures the round trip to a game node of another region. The reply is RegionProbed">
+        <field name="sentNs" id="1" type="int64" description="The sender's clock"/>
+        <field name="nodeId" id="2" type="int32" description="The sender"/>
+    </sbe:message>
+    <sbe:message name="RegionProbed" id="1104" semanticType="game>session" sinceVersion="7" description="The reply to ProbeRegion">
+        <field name="sentNs" id="1" type="int64" description="From ProbeRegion"/>
+        <field name="nodeId" id="2" type="int32" description="The sender"/>
     </sbe:message>
 </sbe:messageSchema>

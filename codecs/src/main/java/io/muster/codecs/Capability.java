@@ -64,6 +64,8 @@ public enum Capability
     NAMES_OF_SAMPLES(7),
     /** Pages whose files lie outside the bundle of their version, once for each content. */
     LARGE_PAGES(7),
+    /** Instances that start in the region of their players, and regions that keep their users while cut off. */
+    REGIONS(7),
 
     /** Checks that keep deleted and invented accounts out of guilds and leaderboards. */
     CHECKED_ACCOUNTS(7);

@@ -115,7 +115,7 @@ public final class RoomQuery
             .includesFull(includesFull).types(types);
         final FindRoomsEncoder.ConditionsEncoder group = message.conditionsCount(conditions.size());
         conditions.forEach((it) -> group.next().field(it.field).low(it.low).high(it.high).test(it.test));
-        return message.limit();
+        return message.region("").limit();
     }
 
     int encodeWatch(final MutableDirectBuffer buffer, final long watchId)
@@ -125,7 +125,7 @@ public final class RoomQuery
             .roomsMax((short)roomsMax).includesFull(includesFull).types(types);
         final WatchRoomsEncoder.ConditionsEncoder group = message.conditionsCount(conditions.size());
         conditions.forEach((it) -> group.next().field(it.field).low(it.low).high(it.high).test(it.test));
-        return message.limit();
+        return message.region("").limit();
     }
 
     int encodeJoin(final MutableDirectBuffer buffer, final byte[] joinData)

@@ -17,6 +17,8 @@ public final class NodeSettings
     public static final long IDLE_NS_MAX = 50_000_000;
     /** The bytes that encryption adds to a datagram. */
     public static final int SEAL_BYTES = 32;
+    /** The rule of {@link #isRegion}, for messages. */
+    public static final String REGION_FORM = "1 to 32 of A-Z a-z 0-9 - _ .";
 
     private static final int MTU_BYTES_MIN = 1216;
 
@@ -25,6 +27,8 @@ public final class NodeSettings
     public final String kind;
     public final int nodeId;
     public final String host;
+    /** Empty for a node outside of all regions. */
+    public final String region;
     public final int eventPort;
     public final int playPort;
     /** The file with the secrets that all processes of the cluster share, or null. */
@@ -52,6 +56,8 @@ public final class NodeSettings
         nodeId = settings.count("node.id", 1, 1, 1_000_000, "permanent and unique id of this node");
         host = Endpoint.withoutBrackets(
             settings.text("node.host", "127.0.0.1", "address of this machine to which other nodes connect"));
+        region = settings.text("node.region", "",
+            "region of this machine, such as eu; games start in the region of their players' session nodes");
         eventPort = settings.count("node.eventPort", 0, 0, 65_535, "UDP port for the master's events; 0: any free one");
         playPort = settings.count("node.playPort", 0, 0, 65_535, "UDP port for play packets; 0: any free one");
         final String keyFile = settings.file(CLUSTER_KEY_FILE, "",
@@ -80,10 +86,17 @@ public final class NodeSettings
 
         Preflight.checkReachable("node.host", host);
         requireKey(settings, host);
+        settings.require(region.isEmpty() || isRegion(region), "node.region has " + REGION_FORM);
         settings.require(Integer.bitCount(termBytes) == 1, "node.term must be a power of two");
         settings.require(mtuBytes % 32 == 0, "node.mtu must be a multiple of 32");
         settings.require(mtuBytes <= termBytes / 8, "node.term must be at least eight times node.mtu");
         settings.require(mtuBytes <= socketBufferBytes, "node.socketBuffer must not be less than node.mtu");
+    }
+
+    /** True if a text is a valid name of a region. */
+    public static boolean isRegion(final String name)
+    {
+        return name.matches("[A-Za-z0-9_.-]{1,32}");
     }
 
     /**

@@ -31,6 +31,7 @@ final class ListPoller
     private final FindRoomsEncoder findRooms = new FindRoomsEncoder();
     private final ListedRoomDecoder room = new ListedRoomDecoder();
     private final UnsafeBuffer query = new UnsafeBuffer(new byte[QueryPublisher.QUERY_BYTES_MAX]);
+    private final UnsafeBuffer region = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer roomBytes = new UnsafeBuffer(0, 0);
     private final Long2ObjectHashMap<WatchedList> byQuery = new Long2ObjectHashMap<>(4 * POLLS_MAX, 0.55f);
     private final List<WatchedList> lists = new ArrayList<>();
@@ -201,6 +202,7 @@ final class ListPoller
             target.next().field(source.field()).low(source.low()).high(source.high()).test(source.test());
         }
 
-        return findRooms.limit();
+        watch.wrapRegion(region);
+        return findRooms.putRegion(region, 0, region.capacity()).limit();
     }
 }

@@ -135,7 +135,7 @@ public final class SessionNodeList
     int encodedLength()
     {
         int length = MessageHeaderEncoder.ENCODED_LENGTH + SessionNodesEncoder.BLOCK_LENGTH +
-            NodesEncoder.sbeHeaderSize() + WebSocketUrlsEncoder.sbeHeaderSize();
+            NodesEncoder.sbeHeaderSize() + WebSocketUrlsEncoder.sbeHeaderSize() + SessionNodesEncoder.RegionsEncoder.sbeHeaderSize();
         for (int i = 0; i < nodes.size(); i++)
         {
             length += nodes.get(i).encodedLength();
@@ -147,7 +147,7 @@ public final class SessionNodeList
     void encode(final MutableDirectBuffer buffer, final int offset)
     {
         final NodesEncoder group =
-            message.wrapAndApplyHeader(buffer, offset, header).nodesCount(nodes.size());
+            message.wrapAndApplyHeader(buffer, offset, header).senderNodeId(ownNodeId).nodesCount(nodes.size());
         for (int i = 0; i < nodes.size(); i++)
         {
             final NodeAddress node = nodes.get(i);
@@ -158,6 +158,7 @@ public final class SessionNodeList
                 .putHost(node.host, 0, node.host.length);
         }
         encodeUrls();
+        message.regionsCount(0);
     }
 
     private void encodeUrls()

@@ -59,7 +59,7 @@ record RoomReads(ReplicaQueries queries)
                 .includesFull(Boolean.parseBoolean(call.text("full")) ? BooleanType.TRUE : BooleanType.FALSE);
             final FindRoomsEncoder.ConditionsEncoder conditions = query.conditionsCount(tags.size());
             tags.forEach((tag) -> conditions.next().field(tag).low(0).high(0).test(ConditionTest.TAGGED));
-            return query.limit();
+            return query.region("").limit();
         }).thenApply(RoomReads::pageOf);
     }
 

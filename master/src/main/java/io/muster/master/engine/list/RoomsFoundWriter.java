@@ -109,7 +109,7 @@ final class RoomsFoundWriter
         }
 
         final DirectBuffer label = rooms.label(instance);
-        return room.putLabel(label, 0, label.capacity()).limit();
+        return room.putLabel(label, 0, label.capacity()).region("").limit();
     }
 
     private static BooleanType flag(final boolean isSet)
