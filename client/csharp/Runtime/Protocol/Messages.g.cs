@@ -449,6 +449,7 @@ namespace Muster.Protocol
         MailsTooMany = 513,
         EmailNone = 514,
         Overloaded = 520,
+        RegionCut = 530,
     }
 
     public enum ResetStep
@@ -555,23 +556,48 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class SessionNodes : Message
+    public sealed class SessionNodesRegionsEntry : Entry
     {
-        public List<SessionNodesNodesEntry> Nodes { get; set; } = new List<SessionNodesNodesEntry>();
-        public List<SessionNodesWebSocketUrlsEntry> WebSocketUrls { get; set; } = new List<SessionNodesWebSocketUrlsEntry>();
-        internal override int TemplateId => 2;
-        internal override int Length => 0;
+        public int NodeId { get; set; }
+        public string Region { get; set; } = "";
+        internal override int Length => 4;
 
         internal override void Write(Block block)
         {
-            block.PutGroup(Nodes, 65534, new SessionNodesNodesEntry(), nameof(Nodes));
-            block.PutGroup(WebSocketUrls, 65534, new SessionNodesWebSocketUrlsEntry(), nameof(WebSocketUrls));
+            block.PutNumber(0, 4, (long)NodeId);
+            block.PutData(Region, 32, nameof(Region));
         }
 
         internal override void Read(Block block)
         {
+            NodeId = (int)block.Number(0, 4);
+            Region = block.Text();
+        }
+    }
+
+    public sealed class SessionNodes : Message
+    {
+        public int SenderNodeId { get; set; }
+        public List<SessionNodesNodesEntry> Nodes { get; set; } = new List<SessionNodesNodesEntry>();
+        public List<SessionNodesWebSocketUrlsEntry> WebSocketUrls { get; set; } = new List<SessionNodesWebSocketUrlsEntry>();
+        public List<SessionNodesRegionsEntry> Regions { get; set; } = new List<SessionNodesRegionsEntry>();
+        internal override int TemplateId => 2;
+        internal override int Length => 4;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 4, (long)SenderNodeId);
+            block.PutGroup(Nodes, 65534, new SessionNodesNodesEntry(), nameof(Nodes));
+            block.PutGroup(WebSocketUrls, 65534, new SessionNodesWebSocketUrlsEntry(), nameof(WebSocketUrls));
+            block.PutGroup(Regions, 65534, new SessionNodesRegionsEntry(), nameof(Regions));
+        }
+
+        internal override void Read(Block block)
+        {
+            SenderNodeId = (int)block.Number(0, 4);
             block.Group(Nodes, () => new SessionNodesNodesEntry());
             block.Group(WebSocketUrls, () => new SessionNodesWebSocketUrlsEntry());
+            block.Group(Regions, () => new SessionNodesRegionsEntry());
         }
     }
 
@@ -2283,6 +2309,7 @@ namespace Muster.Protocol
         public bool IncludesFull { get; set; }
         public long Types { get; set; }
         public List<FindRoomsConditionsEntry> Conditions { get; set; } = new List<FindRoomsConditionsEntry>();
+        public string Region { get; set; } = "";
         internal override int TemplateId => 440;
         internal override RetryRule RetryRule => RetryRule.Query;
         internal override int SinceVersion => 5;
@@ -2300,6 +2327,7 @@ namespace Muster.Protocol
             block.PutNumber(53, 1, IncludesFull ? 1 : 0);
             block.PutNumber(54, 8, Types);
             block.PutGroup(Conditions, 6, new FindRoomsConditionsEntry(), nameof(Conditions));
+            block.PutData(Region, 32, nameof(Region));
         }
 
         internal override void Read(Block block)
@@ -2314,6 +2342,7 @@ namespace Muster.Protocol
             IncludesFull = block.Number(53, 1) == 1;
             Types = block.Number(54, 8);
             block.Group(Conditions, () => new FindRoomsConditionsEntry());
+            Region = block.Text();
         }
     }
 
@@ -2408,6 +2437,7 @@ namespace Muster.Protocol
         public List<ListedRoomAttributesEntry> Attributes { get; set; } = new List<ListedRoomAttributesEntry>();
         public List<ListedRoomTagsEntry> Tags { get; set; } = new List<ListedRoomTagsEntry>();
         public byte[] Label { get; set; } = Array.Empty<byte>();
+        public string Region { get; set; } = "";
         internal override int TemplateId => 442;
         internal override int Length => 16;
 
@@ -2423,6 +2453,7 @@ namespace Muster.Protocol
             block.PutGroup(Attributes, 8, new ListedRoomAttributesEntry(), nameof(Attributes));
             block.PutGroup(Tags, 65534, new ListedRoomTagsEntry(), nameof(Tags));
             block.PutData(Label, 256, nameof(Label));
+            block.PutData(Region, 32, nameof(Region));
         }
 
         internal override void Read(Block block)
@@ -2437,6 +2468,7 @@ namespace Muster.Protocol
             block.Group(Attributes, () => new ListedRoomAttributesEntry());
             block.Group(Tags, () => new ListedRoomTagsEntry());
             Label = block.Data();
+            Region = block.Text();
         }
     }
 
@@ -2472,6 +2504,7 @@ namespace Muster.Protocol
         public bool IncludesFull { get; set; }
         public long Types { get; set; }
         public List<WatchRoomsConditionsEntry> Conditions { get; set; } = new List<WatchRoomsConditionsEntry>();
+        public string Region { get; set; } = "";
         internal override int TemplateId => 443;
         internal override int Length => 34;
 
@@ -2483,6 +2516,7 @@ namespace Muster.Protocol
             block.PutNumber(25, 1, IncludesFull ? 1 : 0);
             block.PutNumber(26, 8, Types);
             block.PutGroup(Conditions, 6, new WatchRoomsConditionsEntry(), nameof(Conditions));
+            block.PutData(Region, 32, nameof(Region));
         }
 
         internal override void Read(Block block)
@@ -2493,6 +2527,7 @@ namespace Muster.Protocol
             IncludesFull = block.Number(25, 1) == 1;
             Types = block.Number(26, 8);
             block.Group(Conditions, () => new WatchRoomsConditionsEntry());
+            Region = block.Text();
         }
     }
 
@@ -5399,7 +5434,8 @@ namespace Muster.Protocol
             RefusalCode.QueriesFull or
             RefusalCode.PositionNotReached or
             RefusalCode.NoWorldNode or
-            RefusalCode.AuthBusy;
+            RefusalCode.AuthBusy or
+            RefusalCode.RegionCut;
         internal static bool Undecided(RefusalCode code) => code is
             RefusalCode.RequestPending or
             RefusalCode.MasterUnavailable or
@@ -5887,6 +5923,7 @@ namespace Muster.Protocol
             RefusalCode.MailsTooMany => "Too many mails were asked for; wait before the next one",
             RefusalCode.EmailNone => "The account has no e-mail address to which mail can be sent",
             RefusalCode.Overloaded => "The server is at its limit; retry in five seconds",
+            RefusalCode.RegionCut => "This region is cut off from the rest of the cluster; retry later, or log in at another region",
             _ => code.ToString(),
         };
     }

@@ -270,4 +270,5 @@ export const SENTENCES: Partial<Record<Code, string>> = {
     MAILS_TOO_MANY: "Too many mails were asked for; wait before the next one",
     EMAIL_NONE: "The account has no e-mail address to which mail can be sent",
     OVERLOADED: "The server is at its limit; retry in five seconds",
+    REGION_CUT: "This region is cut off from the rest of the cluster; retry later, or log in at another region",
 };
