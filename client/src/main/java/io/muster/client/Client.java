@@ -14,6 +14,7 @@ import java.nio.channels.Selector;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -44,6 +45,7 @@ public final class Client implements AutoCloseable
     private final ClientSettings settings;
     private final NodeList<SessionNode> nodes;
     private final NodeAddresses addresses = new NodeAddresses();
+    private final Regions regions;
     private final Selector selector;
     private final ByteBuffer receiveBytes = ByteBuffer.allocateDirect(RECEIVE_BYTES);
     private final SecureRandom clientIds = new SecureRandom();
@@ -66,6 +68,7 @@ public final class Client implements AutoCloseable
         this.settings = settings;
         random = new Random(settings.seed != 0 ? settings.seed : clientIds.nextLong());
         nodes = new NodeList<>(settings.sessionNodes, settings.checkInEveryNs);
+        regions = new Regions(this, settings);
         nowNs = System.nanoTime();
         timersNs = nowNs;
         try
@@ -168,6 +171,7 @@ public final class Client implements AutoCloseable
     public void close()
     {
         players.forEach((player) -> player.session.close());
+        regions.close();
         CloseHelper.quietClose(selector);
         failures.rethrow();
     }
@@ -199,6 +203,11 @@ public final class Client implements AutoCloseable
         return nodes;
     }
 
+    Regions regions()
+    {
+        return regions;
+    }
+
     /** Returns a number that no other client draws, whatever its seed. */
     long newWriter()
     {
@@ -220,9 +229,14 @@ public final class Client implements AutoCloseable
         return receiveBytes;
     }
 
-    void onSessionNodes(final List<SessionNode> listed)
+    void onSessionNodes(final List<SessionNode> listed, final Map<Integer, String> regionsByNodeId)
     {
         nodes.update(listed, nowNs);
+        if (!listed.isEmpty())
+        {
+            regionsByNodeId.keySet().removeIf((nodeId) -> nodes.byId(nodeId) == null);
+            regions.onList(regionsByNodeId);
+        }
     }
 
     /** Marks a player whose messages are sent with one write at the end of the cycle. */
@@ -275,6 +289,7 @@ public final class Client implements AutoCloseable
             return 0;
         }
         timersNs = nowNs;
+        regions.poll(nowNs);
         final int count = Math.min(players.size(), Math.max(TIMERS_MIN, players.size() / TIMERS_STEPS + 1));
         for (int i = 0; i < count; i++)
         {

@@ -23,6 +23,9 @@ public final class ClientSettings
     /** True if play travels over UDP where the session node offers that, and the network lets it through. */
     public boolean datagrams = true;
 
+    /** The region that players prefer to the nearest one, as long as it replies; empty for none. */
+    public String region = "";
+
     /** Maximum number of unacknowledged inputs of one player, 1 to 4,096; {@link Player#input} refuses more. */
     public int inputsMax = 64;
 

@@ -20,6 +20,17 @@ final class ListedNodes
         return sender.url() == null ? overTcp(message) : overWebSocket(message, sender.url().getScheme());
     }
 
+    /** Returns the region of each node that has one. */
+    static Map<Integer, String> regions(final SessionNodesDecoder message)
+    {
+        message.sbeRewind().nodes().forEach(SessionNodesDecoder.NodesDecoder::sbeSkip);
+        message.webSocketUrls().forEach(SessionNodesDecoder.WebSocketUrlsDecoder::sbeSkip);
+        final Map<Integer, String> regions = new LinkedHashMap<>();
+        message.regions().forEach((node) -> regions.put(node.nodeId(), node.region()));
+        regions.values().removeIf(String::isEmpty);
+        return regions;
+    }
+
     private static List<SessionNode> overTcp(final SessionNodesDecoder message)
     {
         final List<SessionNode> nodes = new ArrayList<>();

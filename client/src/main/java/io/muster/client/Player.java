@@ -36,6 +36,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -350,6 +351,18 @@ public final class Player
         return session.node();
     }
 
+    /** Returns the region of the present session node; empty if it has none. */
+    public String region()
+    {
+        return session.region().present();
+    }
+
+    /** Returns the round trip to each region that has replied in milliseconds, nearest first. */
+    public Map<String, Integer> latencies()
+    {
+        return session.region().latenciesMs();
+    }
+
     /** Returns the user id in the master; 0 before the first login. */
     public long userId()
     {
@@ -492,6 +505,7 @@ public final class Player
 
     void onWelcome(final WelcomeDecoder message, final boolean isMove)
     {
+        final boolean isResumed = session.region().onWelcome(message);
         if (userId != 0 && userId != message.userId())
         {
             resetUser();
@@ -505,7 +519,7 @@ public final class Player
         facets.versions.onWelcome(message.checksTypesRaw() == BooleanType.TRUE.value());
         if (!isMove)
         {
-            listener.onWelcome(this, message.resumedRaw() != 0);
+            listener.onWelcome(this, isResumed);
         }
         setOutages(Set.of());
         if (isRestored && seat.instanceId() != 0)

@@ -42,7 +42,7 @@ final class PlayerFacets
 
     PlayerFacets(final PendingOperations channel, final PlayerSession session, final long writer)
     {
-        tickets = new TicketSession(channel);
+        tickets = new TicketSession(channel, session.region()::ticketLatenciesMs);
         party = new PartySession(channel, tickets::submitForParty);
         calls = new PendingCalls(channel);
         account = new AccountCalls(session.account(), session, calls);

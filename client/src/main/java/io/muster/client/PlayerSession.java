@@ -14,6 +14,7 @@ import io.muster.codecs.AccountAcceptedDecoder;
 import io.muster.codecs.DatagramsOfferedDecoder;
 import io.muster.codecs.NameChangedDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.WelcomeDecoder;
 import io.muster.codecs.player.RefusalClass;
 import io.muster.codecs.seat.Causes;
 import org.agrona.DirectBuffer;
@@ -47,6 +48,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     private final SessionPublisher publisher;
     private final SessionAdapter adapter;
     private final NodeMove move;
+    private final RegionChoice region;
     private Connection connection;
     /** True between the Welcome of a nearer node and its handling. */
     private boolean hasMoved;
@@ -88,6 +90,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         this.listener = listener;
         connection = newConnection(this);
         move = new NodeMove(this, client, settings);
+        region = new RegionChoice(player, this, client);
         publisher = new SessionPublisher(player, client, connection, move);
         adapter = new SessionAdapter(player, this, client);
     }
@@ -101,6 +104,11 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     SessionPublisher publisher()
     {
         return publisher;
+    }
+
+    RegionChoice region()
+    {
+        return region;
     }
 
     PlayerState state()
@@ -206,7 +214,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         isBanned = false;
         account.reset();
         failures = 0;
-        node = client.nodes().random(client.random());
+        node = region.first();
         pause(0);
     }
 
@@ -307,12 +315,13 @@ final class PlayerSession implements ConnectionListener, AccountChannel
                 // There is no timer before a login and after the end.
             }
         }
+        region.poll();
     }
 
     @Override
     public void onConnected()
     {
-        if (client.nodes().isStale(client.nowNs()))
+        if (client.nodes().isStale(client.nowNs()) || node.nodeId() == 0 && !client.regions().isEmpty())
         {
             publisher.checkIn();
         }
@@ -362,7 +371,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         }
         else if (!wasAttached || code != RefusalCode.NONE)
         {
-            node = client.nodes().other(node, client.random());
+            node = region.next(code);
         }
         nextNode = null;
         pause(isMove ? nextDelayNs : wasAttached ? pauseAfterLossNs(code) : pauseAfterFailureNs());
@@ -383,14 +392,33 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         nextDelayNs = TimeUnit.MILLISECONDS.toNanos(Math.max(0, delayMs));
     }
 
-    /** The instance of the player runs in the process of another node. */
-    void onNearerNode(final int nodeId)
+    /** Moves to the node of the player's instance, or to one in a nearer region. Does nothing for null. */
+    void approach(final SessionNode nearer)
     {
-        final SessionNode nearer = client.nodes().byId(nodeId);
         if (state == PlayerState.ATTACHED && !isLeaving && nearer != null && !NodeList.isSame(nearer, node))
         {
             move.begin(nearer);
         }
+    }
+
+    /** Takes only the key of a Welcome that is held back. Returns false if that Welcome is unexpected or invalid. */
+    boolean takeKey(final WelcomeDecoder welcome)
+    {
+        final boolean isValid = state == PlayerState.ENTERING && isKeyLength(welcome.keyLength());
+        if (isValid)
+        {
+            key = new byte[welcome.keyLength()];
+            welcome.getKey(key, 0, key.length);
+        }
+        return isValid;
+    }
+
+    /** Replaces the connection whose Welcome is held back. */
+    void resumeAt(final SessionNode nearer)
+    {
+        connection.close();
+        node = nearer;
+        pause(0);
     }
 
     void resumeOn(final Connection second)
@@ -410,6 +438,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         node = nearer;
         nextNode = null;
         hasMoved = true;
+        region.onConnectionEnded();
         return first;
     }
 
@@ -432,7 +461,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     {
         final boolean isExpected = state == PlayerState.ENTERING || hasMoved;
         hasMoved = false;
-        if (!isExpected || heartbeatMs < 1 || key.length < 1 || key.length > KEY_BYTES_MAX)
+        if (!isExpected || heartbeatMs < 1 || !isKeyLength(key.length))
         {
             onLost(RefusalCode.FRAME_MALFORMED, "the session node sent an unexpected or invalid Welcome with a" +
                 " heartbeat of " + heartbeatMs + " ms and a key of " + key.length + " bytes");
@@ -441,7 +470,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         this.key = key;
         loginId = Math.max(0, newLoginId);
         heartbeatNs = TimeUnit.MILLISECONDS.toNanos(heartbeatMs);
-        beatNs = client.nowNs();
+        beatNs = client.nowNs() - (client.regions().isEmpty() ? 0 : heartbeatNs); // A ticket may need the round trip.
         failures = 0;
         isLogoutSent = false;
         isFirstEntry = false;
@@ -485,7 +514,11 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         }
         final RefusalCode code = refusal.code();
         final boolean isOutage = code == RefusalCode.ACCOUNTS_AWAY || code == RefusalCode.NO_WORLD_NODE;
-        if (isBanned && code != RefusalCode.ACCOUNT_BANNED && !refusal.isTemporary())
+        if (code == RefusalCode.REGION_CUT)
+        {
+            onLost(code, refusal.getMessage());
+        }
+        else if (isBanned && code != RefusalCode.ACCOUNT_BANNED && !refusal.isTemporary())
         {
             end(new CallRefusedException(RefusalCode.ACCOUNT_BANNED));
         }
@@ -728,10 +761,19 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         {
             throw new IllegalStateException("a player that is " + state + " cannot become " + next);
         }
+        if (next == PlayerState.WAITING || next == PlayerState.CLOSED)
+        {
+            region.onConnectionEnded();
+        }
         state = next;
         offer = null;
         stateNs = client.nowNs();
         receivedNs = stateNs;
+    }
+
+    private static boolean isKeyLength(final int length)
+    {
+        return length >= 1 && length <= KEY_BYTES_MAX;
     }
 
     private static boolean isAboutKey(final RefusalCode code)

@@ -68,7 +68,7 @@ final class SessionAdapter
         handlers.onState(player::onState);
         handlers.onOutages(this::on);
         handlers.onResync(this::on);
-        handlers.onNearerNode((it) -> session.onNearerNode(it.nodeId()));
+        handlers.onNearerNode((it) -> session.approach(client.nodes().byId(it.nodeId())));
         handlers.onDatagramsOffered(session::on);
         handlers.onMoveToNode(this::on);
         handlers.onAttached(player::onAttached);
@@ -121,6 +121,10 @@ final class SessionAdapter
             return;
         }
         final int templateId = FrameSchema.templateId(frame, 0);
+        if (session.region().holds(templateId, frame))
+        {
+            return;
+        }
         if (frameListener != null)
         {
             frameListener.onReceived(templateId, frame, client.nowNs());
@@ -202,7 +206,8 @@ final class SessionAdapter
 
     private void on(final SessionNodesDecoder message)
     {
-        client.onSessionNodes(ListedNodes.read(message, session.node()));
+        session.region().onList(message.senderNodeId());
+        client.onSessionNodes(ListedNodes.read(message, session.node()), ListedNodes.regions(message));
     }
 
     private void on(final WelcomeDecoder message)

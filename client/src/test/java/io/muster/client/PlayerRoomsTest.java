@@ -202,7 +202,8 @@ class PlayerRoomsTest
         room.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).instanceId(instanceId).attributesCount(1).next()
             .name(Keyword.of("map")).value(Keyword.of("dunes")).kind(AttributeKind.KEYWORD);
         room.tagsCount(0);
-        return new UnsafeBuffer(buffer, 0, room.putLabel("Friday".getBytes(StandardCharsets.UTF_8), 0, 6).limit());
+        room.putLabel("Friday".getBytes(StandardCharsets.UTF_8), 0, 6).region("");
+        return new UnsafeBuffer(buffer, 0, room.limit());
     }
 
     private CreateRoomDecoder awaitCreateRoom()

@@ -386,6 +386,7 @@ class SessionAdapterFuzzTest implements PlayerListener
         final SessionNodesEncoder message = new SessionNodesEncoder().wrapAndApplyHeader(buffer, 0, header);
         message.nodesCount(1).next().nodeId(2).tcpPort(7_000).host("127.0.0.1");
         message.webSocketUrlsCount(1).next().nodeId(2).url("wss://play");
+        message.senderNodeId(2).regionsCount(1).next().nodeId(2).region("eu");
         return message.limit();
     }
 
@@ -436,7 +437,7 @@ class SessionAdapterFuzzTest implements PlayerListener
         room.instanceId(INSTANCE).attributesCount(1).next()
             .name(Keyword.of("map")).value(Keyword.of("dunes")).kind(AttributeKind.KEYWORD);
         room.tagsCount(1).next().name(Keyword.of("fresh"));
-        return room.putLabel(BYTES, 0, 3).limit();
+        return room.putLabel(BYTES, 0, 3).region("eu").limit();
     }
 
     private int encodeFound(final long queryId)

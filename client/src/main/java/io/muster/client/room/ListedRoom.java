@@ -10,6 +10,7 @@ import org.agrona.DirectBuffer;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.AbstractMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -38,6 +39,25 @@ public record ListedRoom(
     Set<String> tags,
     ByteBuffer label)
 {
+    /** Carries the region, since a further component would break the record patterns of applications. */
+    private static final class LocatedWords extends AbstractMap<String, String>
+    {
+        private final Map<String, String> words;
+        private final String region;
+
+        LocatedWords(final Map<String, String> words, final String region)
+        {
+            this.words = Map.copyOf(words);
+            this.region = region;
+        }
+
+        @Override
+        public Set<Entry<String, String>> entrySet()
+        {
+            return words.entrySet();
+        }
+    }
+
     /** Returns a view of the label that has its own position. */
     @Override
     public ByteBuffer label()
@@ -49,6 +69,12 @@ public record ListedRoom(
     public String labelText()
     {
         return StandardCharsets.UTF_8.decode(label()).toString();
+    }
+
+    /** Returns the region of the room; empty in a cluster without regions. */
+    public String region()
+    {
+        return words instanceof LocatedWords located ? located.region : "";
     }
 
     /** True if a player may ask for a seat. */
@@ -84,8 +110,8 @@ public record ListedRoom(
         final byte[] label = new byte[room.labelLength()];
         room.getLabel(label, 0, label.length);
         return Optional.of(new ListedRoom(room.instanceId(), room.seatsTaken(), room.seatsMax(), room.spectators(),
-            room.spectatorsMax(), room.isLockedRaw() != 0, room.isMatchedRaw() != 0, Map.copyOf(words),
-            Map.copyOf(numbers), Set.copyOf(tags), ByteBuffer.wrap(label)));
+            room.spectatorsMax(), room.isLockedRaw() != 0, room.isMatchedRaw() != 0,
+            new LocatedWords(words, room.region()), Map.copyOf(numbers), Set.copyOf(tags), ByteBuffer.wrap(label)));
     }
 
     private static String text(final long word)

@@ -8,9 +8,11 @@ import io.muster.codecs.GameTypes;
 import io.muster.codecs.JoinRoomByFilterEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.NameStringEncoder;
 import io.muster.codecs.WatchRoomsEncoder;
 import org.agrona.MutableDirectBuffer;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,6 +32,7 @@ public final class RoomQuery
     private final BooleanType includesFull;
     private final List<RoomCondition> conditions;
     private final long types;
+    private final String region;
 
     private record RoomCondition(long field, ConditionTest test, long low, long high)
     {
@@ -41,7 +44,8 @@ public final class RoomQuery
         final long afterInstanceId,
         final BooleanType includesFull,
         final List<RoomCondition> conditions,
-        final long types)
+        final long types,
+        final String region)
     {
         this.gameType = gameType;
         this.roomsMax = roomsMax;
@@ -49,12 +53,13 @@ public final class RoomQuery
         this.includesFull = includesFull;
         this.conditions = conditions;
         this.types = types;
+        this.region = region;
     }
 
     /** Returns a query for the 20 oldest rooms of a game that a player can join. */
     public static RoomQuery of(final String gameType)
     {
-        return new RoomQuery(GameTypes.bytesOf(gameType), ROOMS_DEFAULT, 0, BooleanType.FALSE, List.of(), 0);
+        return new RoomQuery(GameTypes.bytesOf(gameType), ROOMS_DEFAULT, 0, BooleanType.FALSE, List.of(), 0, "");
     }
 
     /** Sets the maximum length of the list, 1 to 100. */
@@ -64,19 +69,19 @@ public final class RoomQuery
         {
             throw new IllegalArgumentException("a list has 1 to " + ROOMS_MAX + " rooms, not " + rooms);
         }
-        return new RoomQuery(gameType, rooms, afterInstanceId, includesFull, conditions, types);
+        return new RoomQuery(gameType, rooms, afterInstanceId, includesFull, conditions, types, region);
     }
 
     /** Continues after the last room of an earlier list. */
     public RoomQuery after(final long instanceId)
     {
-        return new RoomQuery(gameType, roomsMax, instanceId, includesFull, conditions, types);
+        return new RoomQuery(gameType, roomsMax, instanceId, includesFull, conditions, types, region);
     }
 
     /** Includes rooms that are full, locked or matched, which spectators can still enter. */
     public RoomQuery includingFull()
     {
-        return new RoomQuery(gameType, roomsMax, afterInstanceId, BooleanType.TRUE, conditions, types);
+        return new RoomQuery(gameType, roomsMax, afterInstanceId, BooleanType.TRUE, conditions, types, region);
     }
 
     /**
@@ -86,7 +91,17 @@ public final class RoomQuery
      */
     public RoomQuery types(final long hash)
     {
-        return new RoomQuery(gameType, roomsMax, afterInstanceId, includesFull, conditions, hash);
+        return new RoomQuery(gameType, roomsMax, afterInstanceId, includesFull, conditions, hash, region);
+    }
+
+    /** Lists only the rooms of a region, such as {@code player.region()}; empty for all. A join cannot have one. */
+    public RoomQuery region(final String name)
+    {
+        if (name.getBytes(StandardCharsets.UTF_8).length > NameStringEncoder.lengthMaxValue())
+        {
+            throw new IllegalArgumentException("the name of a region has at most 32 bytes");
+        }
+        return new RoomQuery(gameType, roomsMax, afterInstanceId, includesFull, conditions, types, name);
     }
 
     /** Adds the condition that an attribute has this word as its value. */
@@ -115,7 +130,7 @@ public final class RoomQuery
             .includesFull(includesFull).types(types);
         final FindRoomsEncoder.ConditionsEncoder group = message.conditionsCount(conditions.size());
         conditions.forEach((it) -> group.next().field(it.field).low(it.low).high(it.high).test(it.test));
-        return message.region("").limit();
+        return message.region(region).limit();
     }
 
     int encodeWatch(final MutableDirectBuffer buffer, final long watchId)
@@ -125,11 +140,15 @@ public final class RoomQuery
             .roomsMax((short)roomsMax).includesFull(includesFull).types(types);
         final WatchRoomsEncoder.ConditionsEncoder group = message.conditionsCount(conditions.size());
         conditions.forEach((it) -> group.next().field(it.field).low(it.low).high(it.high).test(it.test));
-        return message.region("").limit();
+        return message.region(region).limit();
     }
 
     int encodeJoin(final MutableDirectBuffer buffer, final byte[] joinData)
     {
+        if (!region.isEmpty())
+        {
+            throw new IllegalArgumentException("a join has no region; find the rooms there, and join one by its id");
+        }
         final JoinRoomByFilterEncoder message = new JoinRoomByFilterEncoder()
             .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).putGameType(gameType, 0);
         final JoinRoomByFilterEncoder.ConditionsEncoder group = message.conditionsCount(conditions.size());
@@ -145,6 +164,6 @@ public final class RoomQuery
         }
         final List<RoomCondition> all = new ArrayList<>(conditions);
         all.add(condition);
-        return new RoomQuery(gameType, roomsMax, afterInstanceId, includesFull, List.copyOf(all), types);
+        return new RoomQuery(gameType, roomsMax, afterInstanceId, includesFull, List.copyOf(all), types, region);
     }
 }

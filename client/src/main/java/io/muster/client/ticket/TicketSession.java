@@ -17,8 +17,10 @@ import io.muster.codecs.TicketStatusDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The protocol of {@link PlayerTickets}. Each message may be repeated, so the present one is sent every second until it
@@ -34,6 +36,7 @@ public final class TicketSession implements PlayerTickets, Facet
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(0);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final MessageChannel channel;
+    private final Supplier<Map<String, Integer>> latenciesMs;
     private EncodedTicket ticket;
     /** The restored ticket that must end before the present one is submitted, or null. */
     private EncodedTicket replaced;
@@ -72,7 +75,14 @@ public final class TicketSession implements PlayerTickets, Facet
 
     public TicketSession(final MessageChannel channel)
     {
+        this(channel, Map::of);
+    }
+
+    /** @param latenciesMs for a ticket without latencies, by region and nearest first. */
+    public TicketSession(final MessageChannel channel, final Supplier<Map<String, Integer>> latenciesMs)
+    {
         this.channel = channel;
+        this.latenciesMs = latenciesMs;
     }
 
     public TicketSession(final TicketChannel channel)
@@ -87,7 +97,11 @@ public final class TicketSession implements PlayerTickets, Facet
         {
             return isOpen() && ticket.id() == newRequest.id();
         }
-        final EncodedTicket requested = EncodedTicket.of(newRequest);
+        final EncodedTicket given = EncodedTicket.of(newRequest);
+        final Map<String, Integer> measured = latenciesMs.get();
+        // A restored ticket has the measurements of an earlier start, and is still the same ticket.
+        final boolean isRestored = isOpen() && !measured.isEmpty() && given.with(ticket.latencies()).equals(ticket);
+        final EncodedTicket requested = isRestored ? ticket : given.with(measured);
         listener = newListener;
         if (!isOpen())
         {

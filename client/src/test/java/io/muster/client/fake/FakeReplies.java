@@ -47,6 +47,7 @@ final class FakeReplies
         servers.nodes.forEach((node) -> nodes.next()
             .nodeId(node.nodeId).tcpPort(node.address().tcpPort()).webSocketPort(1).host(node.address().host()));
         message.webSocketUrlsCount(0);
+        message.senderNodeId(0).regionsCount(0);
         sendMessage(connection, message.encodedLength());
     }
 
