@@ -154,7 +154,7 @@
         <type name="PlayerName" primitiveType="char" length="32" characterEncoding="UTF-8"
               description="UTF-8, padded with zeros"/>
         <type name="RegionName" primitiveType="char" length="32" characterEncoding="UTF-8" description="The name of a region, padded with zeros"/>
-        <type name="RegionHashes" primitiveType="int64" length="8" description="Hashes of regions"/>
+        <type name="RegionHashes" primitiveType="char" length="64" characterEncoding="ISO-8859-1" description="Eight hashes of regions, of 64 bits each"/>
         <type name="MessagePart" primitiveType="char" length="64" characterEncoding="ISO-8859-1"
               description="Opaque bytes, padded with zeros"/>
         <enum name="UserState" encodingType="uint8" description="The progress of a user towards a seat">
@@ -1810,12 +1810,12 @@
         <field name="drainLeft" id="19" type="int32" sinceVersion="4" description="The last ReportDrain of the node, plus 1; 0 if there is none yet"/>
         <field name="hasStore" id="20" type="uint8" sinceVersion="5" description="1 while a world node is up and its OfferStore is accepted"/>
         <field name="hasSlots" id="21" type="uint8" sinceVersion="5" description="1 if the node is in the slot table"/>
-        <field name="isSuspended" id="23" type="uint8" sinceVersion="5" description="1 while a game node keeps its instances although it is silent"/>
+        <field name="isSuspended" id="23" type="uint8" sinceVersion="5" description="1 while a node keeps its instances or users although it is silent"/>
         <field name="movesInstances" id="24" type="uint8" sinceVersion="5" description="1 if the drain of the node moves its instances"/>
         <field name="locationId" id="22" type="int64" offset="112" sinceVersion="5" description="From OfferStore. For a game node, from version 6 on: the savedIncarnation that it has yet to resume, or -1 after a restore"/>
         <field name="zone" id="25" type="Keyword" sinceVersion="5" description="From LocateNode"/>
         <field name="suspectedMs" id="26" type="int64" sinceVersion="5" description="The time of the last takeover from the node after a PrimarySilent. From version 6 on, the highest value while the node saves or resumes its games"/>
-        <field name="regionHash" id="27" type="int64" sinceVersion="5" description="Of the region in LocateNode, or 0"/>
+        <field name="regionHash" id="27" type="int64" sinceVersion="5" description="Of the region in LocateNode or SetRegion, or 0"/>
     </sbe:message>
     <sbe:message name="InstanceRecord" id="152" semanticType="master>master" description="A starting or running instance, and its taken seats">
         <field name="instanceId" id="1" type="int64"/>
@@ -4492,7 +4492,7 @@
         </group>
     </sbe:message>
     <!-- Outages that players are told of -->
-    <sbe:message name="NodeSuspended" id="750" semanticType="master>session" sinceVersion="5" description="A game node is silent and keeps its instances, or that node is back. NodeGone follows if it stays away">
+    <sbe:message name="NodeSuspended" id="750" semanticType="master>session" sinceVersion="5" description="A game node is silent and keeps its instances, or that node is back. From version 7 on also a session node of a silent region, which keeps its users. NodeGone follows if it stays away">
         <field name="nodeId" id="1" type="int32"/>
         <field name="isSuspended" id="2" type="BooleanType"/>
     </sbe:message>
@@ -4581,8 +4581,9 @@
         <field name="toNodeId" id="8" type="int32" description="The target of the move; 0 for any node, -1 if a drain has given up"/>
         <field name="code" id="9" type="RefusalCode" description="The reason for which the last attempt has failed"/>
         <field name="phase" id="10" type="uint8" description="1 alone, 2 seeding, 3 ready, 4 after the end of the instance"/>
-        <field name="isWanted" id="11" type="uint8" description="1 if the game asks for a standby; from version 7 on, 2 if that may be in another region"/>
+        <field name="isWanted" id="11" type="uint8" description="1 if the game asks for a standby"/>
         <field name="attempts" id="12" type="uint8" description="Failures in a row, or ticks of the log for which a switch has waited"/>
+        <field name="allowsFarStandby" id="100" type="uint8" sinceVersion="7" description="1 if the standby may be in another region"/>
     </sbe:message>
 
     <!-- The stream of steps from a primary to its standby -->
@@ -5250,14 +5251,16 @@
 
     <!-- Regions -->
     <sbe:message name="SetRegion" id="1100" semanticType="session,game>master" sinceVersion="7" description="Names the node.region of a node, after its registration. A session node sends it again when the order of the other regions changes">
-        <group name="nextRegions" id="1" dimensionType="groupSizeEncoding" description="The other regions that answer, nearest first. The master keeps the first eight">
-            <field name="nodeId" id="2" type="int32" description="A game node of the region"/>
+        <field name="isBack" id="4" type="BooleanType" description="TRUE in reply to the NodeSuspended about this session node. Until then its UserEnter is refused with REGION_CUT, since the player may have gone elsewhere"/>
+        <group name="nextRegions" id="1" dimensionType="groupSizeEncoding" description="The game nodes of other regions that reply, nearest first. The master keeps the first eight regions">
+            <field name="nodeId" id="2" type="int32"/>
         </group>
         <data name="region" id="3" type="nameString"/>
     </sbe:message>
     <sbe:message name="NodeLocated" id="1101" semanticType="master>session" sinceVersion="7" description="A node has sent SetRegion. Follows its NodeUp">
         <field name="nodeId" id="1" type="int32"/>
         <field name="keptMs" id="2" type="int64" description="The time for which the master keeps the users and instances of a silent region"/>
+        <field name="kind" id="4" type="NodeKind"/>
         <data name="region" id="3" type="nameString"/>
     </sbe:message>
     <sbe:message name="RegionRecord" id="1102" semanticType="master>master" sinceVersion="7" description="The last SetRegion of a node">

@@ -176,6 +176,15 @@ public interface GameType
     }
 
     /**
+     * True if the standby may be in another region when the instance's own region has no other node with room. Each
+     * output then waits for the round trip between the regions, and the game stalls while their link is cut.
+     */
+    default boolean allowsFarStandby()
+    {
+        return false;
+    }
+
+    /**
      * True if each instance shall survive a kill of its node and a power cut, and lose nothing that a player has seen.
      * The game must be deterministic, and must implement {@link Game#snapshot} and {@link Game#restore}. Its steps go
      * to the disk of its node, and its outputs wait until that disk has synced them. A game with a snapshot outlives a

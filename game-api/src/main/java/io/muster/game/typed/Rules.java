@@ -39,6 +39,9 @@ public @interface Rules
 
     boolean wantsStandby() default true;
 
+    /** True if the standby may be in another region when no node of the own region can take it. */
+    boolean allowsFarStandby() default false;
+
     /** True if an instance survives a kill of its node and a power cut. Its outputs then wait for the disk. */
     boolean durable() default false;
 

@@ -10,6 +10,7 @@ import io.muster.codecs.LocateNodeEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ReportDrainEncoder;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.SetRegionEncoder;
 import io.muster.game.GameType;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.version.VersionReports;
@@ -48,8 +49,11 @@ final class AgentCommands
     private final int registeredCapacity;
     private final long zone;
     private final String region;
+    private final String nodeRegion;
     private boolean declaresSamples;
     private boolean isZoneSent;
+    private boolean isRegionSent;
+    private boolean hasRegions;
     private int level;
     private int capacity;
     private int sentCapacity;
@@ -66,6 +70,7 @@ final class AgentCommands
         this.versions = versions;
         zone = MessageConverter.keywordOf(settings.zone);
         region = settings.region;
+        nodeRegion = settings.nodeRegion;
         this.crashes = crashes;
         declarations = new GameTypeDeclarations(types);
         assets = new AssetDeclarations(types);
@@ -85,6 +90,7 @@ final class AgentCommands
         assets.markUnsent();
         sentCapacity = registeredCapacity;
         isZoneSent = zone == Keyword.NONE && region.isEmpty();
+        isRegionSent = nodeRegion.isEmpty();
         level = 0;
         isLinkUp = true;
     }
@@ -99,6 +105,7 @@ final class AgentCommands
 
     void onRules(final ClusterRules rules)
     {
+        hasRegions = rules.has(Capability.REGIONS);
         assets.onRules(rules);
         samples.on(rules);
         versions.onRules(rules);
@@ -182,7 +189,7 @@ final class AgentCommands
             selectDeclarations();
         }
         return declarations.sendPending(master) && samples.sendPending(master) && collections.sendPending(master) &&
-            leaderboards.sendPending(master) && sendZone(master) && sendCapacity(master) &&
+            leaderboards.sendPending(master) && sendZone(master) && sendRegion(master) && sendCapacity(master) &&
             (!isLinkUp || assets.sendPending(master) && crashes.send(master)) && sendAbandoned(master) &&
             sendBlocked(master) && sendVersions(master);
     }
@@ -210,6 +217,18 @@ final class AgentCommands
             isZoneSent = master.send(buffer, 0,
                 new LocateNodeEncoder().wrapAndApplyHeader(buffer, 0, header).zone(zone).region(region).limit());
             return isZoneSent;
+        }
+        return true;
+    }
+
+    private boolean sendRegion(final MasterPort master)
+    {
+        if (isLinkUp && !isRegionSent && hasRegions)
+        {
+            final SetRegionEncoder command = new SetRegionEncoder().wrapAndApplyHeader(buffer, 0, header);
+            command.isBack(BooleanType.FALSE).nextRegionsCount(0);
+            isRegionSent = master.send(buffer, 0, command.region(nodeRegion).limit());
+            return isRegionSent;
         }
         return true;
     }

@@ -95,7 +95,8 @@ public final class GameAgent implements Agent
         events = environment.events();
         longPackets = new LongPackets(nodeId, toPlayers);
         toWorld = longPackets::send;
-        packets = new PacketRouter(workers, store, events, services, longPackets, counters);
+        packets = new PacketRouter(workers, store, events, services, longPackets,
+            new RegionProbes(environment.players(), nodeId), counters);
         deferral = new InputDeferral(channels.stream().map(WorkerChannel::progress).toList(), clock.nanoTime());
         players = environment.players();
         backlogs = new PacketBacklogs(players, clock);

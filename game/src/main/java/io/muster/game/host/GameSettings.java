@@ -3,6 +3,7 @@ package io.muster.game.host;
 import io.muster.game.AttributeSchema;
 import io.muster.game.instance.InstanceLimits;
 import io.muster.game.output.OutputLimits;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
 import org.agrona.SystemUtil;
 
@@ -21,6 +22,8 @@ public final class GameSettings
     public final String types;
     public final String jars;
     public final String zone;
+    public final String nodeRegion;
+    /** The region for matches, which a node may have without a {@link #nodeRegion}. */
     public final String region;
     public final int workers;
     public final int instancesMax;
@@ -68,8 +71,11 @@ public final class GameSettings
         zone = settings.text("game.zone", "",
             "name of the nodes that may fail together; a standby is placed in another zone if possible");
         settings.require(zone.isEmpty() || AttributeSchema.isWord(zone), "game.zone has 1 to 12 of a-z 0-9 - _ .");
-        region = settings.text("game.region", "",
-            "region as in the latencies of tickets; matches and standbys of this region are placed here");
+        nodeRegion = NodeSettings.regionOf(settings);
+        final String ofMatches = settings.text("game.region", "",
+            "region for matches and standbys alone, as in the latencies of tickets; empty: node.region");
+        region = ofMatches.isEmpty() ? nodeRegion : ofMatches;
+        settings.require(nodeRegion.isEmpty() || region.equals(nodeRegion), "game.region must be that of node.region");
         settings.require(region.getBytes(StandardCharsets.UTF_8).length <= 32, "game.region has at most 32 bytes");
         controlRingBytes = (int)settings.bytes("game.controlRing", "1m", "64k", "64m",
             "each worker's ring buffers to and from the master; a power of two");

@@ -7,6 +7,7 @@ import io.muster.codecs.CallFaultedDecoder;
 import io.muster.codecs.EventsAppendedDecoder;
 import io.muster.codecs.FlushSeatDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.ProbeRegionDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RunCallDecoder;
 import io.muster.codecs.SeatAckDecoder;
@@ -55,6 +56,7 @@ final class PacketRouter implements FragmentHandler
     private final EventSender events;
     private final ServiceHost services;
     private final LongPackets longPackets;
+    private final RegionProbes probes;
     private final HostCounters counters;
     private long packets;
 
@@ -64,8 +66,10 @@ final class PacketRouter implements FragmentHandler
         final EventSender events,
         final ServiceHost services,
         final LongPackets longPackets,
+        final RegionProbes probes,
         final HostCounters counters)
     {
+        this.probes = probes;
         this.services = services;
         this.longPackets = longPackets;
         this.workers = workers;
@@ -85,6 +89,11 @@ final class PacketRouter implements FragmentHandler
         }
 
         final int templateId = FrameSchema.templateId(buffer, offset);
+        if (templateId == ProbeRegionDecoder.TEMPLATE_ID)
+        {
+            probes.on(buffer, offset);
+            return;
+        }
         if (templateId == AttachSeatDecoder.TEMPLATE_ID || templateId == FlushSeatDecoder.TEMPLATE_ID)
         {
             final int senderId = templateId == AttachSeatDecoder.TEMPLATE_ID ?

@@ -207,7 +207,8 @@ public final class MasterPublisher
     {
         instanceStarted.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
             .wantsStandby(wantsStandby ? BooleanType.TRUE : BooleanType.FALSE)
-            .edition((short)Editions.of(type.getClass())).graceSeconds(type.graceSeconds());
+            .edition((short)Editions.of(type.getClass())).graceSeconds(type.graceSeconds())
+            .allowsFarStandby(type.allowsFarStandby() ? BooleanType.TRUE : BooleanType.FALSE);
         send(instanceStarted.encodedLength());
     }
 

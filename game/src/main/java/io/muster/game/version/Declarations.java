@@ -19,6 +19,7 @@ import io.muster.game.DocumentCollection;
 import io.muster.game.GameType;
 import io.muster.game.Leaderboard;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.runner.Editions;
 import io.muster.game.typed.TypedGameType;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
@@ -57,7 +58,8 @@ public final class Declarations
             .wrapAndApplyHeader(new ExpandableArrayBuffer(), 0, new MessageHeaderEncoder())
             .types(type instanceof TypedGameType<?, ?> typed ? typed.shape().hash() : 0)
             .putGameType(GameTypes.bytesOf(type.name()), 0).startTimeoutMs(type.startTimeoutMs())
-            .seatsMin((short)type.seatsMin()).seatsMax((short)type.seatsMax());
+            .seatsMin((short)type.seatsMin()).seatsMax((short)type.seatsMax())
+            .edition((short)Editions.of(type.getClass()));
         return bytesOf(message.buffer(), message.limit());
     }
 

@@ -61,6 +61,7 @@ import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.HandOverWaitsDecoder;
 import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
+import io.muster.codecs.SetRegionDecoder;
 import io.muster.codecs.StandbyFailedDecoder;
 import io.muster.codecs.StandbyReadyDecoder;
 import io.muster.codecs.StoreTicketDecoder;
@@ -90,6 +91,7 @@ import io.muster.master.engine.guild.Guilds;
 import io.muster.master.engine.leaderboard.Leaderboards;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.moderation.Mutes;
+import io.muster.master.engine.region.Regions;
 import io.muster.master.engine.standby.Standbys;
 import io.muster.master.engine.stream.StreamEvents;
 import io.muster.master.engine.version.Versions;
@@ -153,6 +155,7 @@ final class CommandDispatcher
     private final ReportTraceLineDecoder reportTraceLine = new ReportTraceLineDecoder();
     private final MirrorBlocksDecoder mirrorBlocks = new MirrorBlocksDecoder();
     private final ReportFriendChangeDecoder reportFriendChange = new ReportFriendChangeDecoder();
+    private final SetRegionDecoder setRegion = new SetRegionDecoder();
     private final LocateNodeDecoder locateNode = new LocateNodeDecoder();
     private final StandbyReadyDecoder standbyReady = new StandbyReadyDecoder();
     private final StandbyFailedDecoder standbyFailed = new StandbyFailedDecoder();
@@ -188,6 +191,7 @@ final class CommandDispatcher
     private final Standbys standbys;
     private final Areas areas;
     private final Versions versions;
+    private final Regions regions;
 
     CommandDispatcher(
         final NodeCommands nodes,
@@ -208,8 +212,10 @@ final class CommandDispatcher
         final Guilds guilds,
         final Standbys standbys,
         final Areas areas,
-        final Versions versions)
+        final Versions versions,
+        final Regions regions)
     {
+        this.regions = regions;
         this.versions = versions;
         this.areas = areas;
         this.standbys = standbys;
@@ -353,6 +359,7 @@ final class CommandDispatcher
                 crashes.on(from, reportCrash.wrapAndApplyHeader(buffer, offset, header));
             case ReportTraceLineDecoder.TEMPLATE_ID ->
                 crashes.on(reportTraceLine.wrapAndApplyHeader(buffer, offset, header));
+            case SetRegionDecoder.TEMPLATE_ID -> regions.on(from, setRegion.wrapAndApplyHeader(buffer, offset, header));
             case LocateNodeDecoder.TEMPLATE_ID ->
                 standbys.on(from, locateNode.wrapAndApplyHeader(buffer, offset, header));
             case StandbyReadyDecoder.TEMPLATE_ID ->
@@ -443,7 +450,11 @@ final class CommandDispatcher
     /** A command of an older version has a negative accountId. A key names its user, whether visitor or not. */
     private void on(final Node from, final UserEnterDecoder command)
     {
-        if (command.userId() == 0 && command.accountId() > 0)
+        if (from.isSuspended())
+        {
+            users.refuseOutdated(from, command);
+        }
+        else if (command.userId() == 0 && command.accountId() > 0)
         {
             world.on(from, command);
         }

@@ -50,6 +50,7 @@ import io.muster.master.engine.operation.OperationCommands;
 import io.muster.master.engine.operation.OperationDirectory;
 import io.muster.master.engine.operation.OperationReply;
 import io.muster.master.engine.party.Parties;
+import io.muster.master.engine.region.Regions;
 import io.muster.master.engine.role.GameRole;
 import io.muster.master.engine.role.MatchRole;
 import io.muster.master.engine.role.NodeRoles;
@@ -199,11 +200,12 @@ public final class Engine
         final Versions versions = new Versions(directories, events, samples, areas::isLayer, clock,
             new Definitions(directories, descriptions, world, leaderboards, assets, matchmaking, areas));
         deployments = versions.deployments();
+        final Regions regions = new Regions(directories, events.outboxes(), suspensions);
         final RequestDispatcher requests = new RequestDispatcher(
             directories, events, parties, friends, seatRequests, guilds, areas, versions);
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games, samples,
             descriptions, leaderboards, mutes, matchmaking, new Crashes(directories, clock), friends, feed, stream,
-            world, assets, guilds, standbys, areas, versions);
+            world, assets, guilds, standbys, areas, versions, regions);
         links = new LinkReceiver(directories, new Incarnations(clock, directories.settings()), roles, commands,
             new FeedAdmission(feed, stream, leaderboards), nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);
@@ -238,7 +240,7 @@ public final class Engine
             feed,
             stream,
             suspensions, standbys, areas, samples,
-            world.bans(), versions);
+            world.bans(), versions, regions);
     }
 
     /**

@@ -13,7 +13,9 @@ import io.muster.codecs.MutesAppliedDecoder;
 import io.muster.codecs.NodeDownDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
+import io.muster.codecs.NodeLocatedDecoder;
 import io.muster.codecs.NodeRegisteredDecoder;
+import io.muster.codecs.NodeSuspendedDecoder;
 import io.muster.codecs.NodeUpDecoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.RefusalCode;
@@ -104,6 +106,8 @@ public final class EventText
             case AccountRevokedDecoder.TEMPLATE_ID -> "AccountRevoked " +
                 new AccountRevokedDecoder().wrapAndApplyHeader(buffer, offset, HEADER).commandId();
             case VersionListedDecoder.TEMPLATE_ID -> "VersionListed";
+            case NodeSuspendedDecoder.TEMPLATE_ID -> "NodeSuspended";
+            case NodeLocatedDecoder.TEMPLATE_ID -> "NodeLocated";
             default -> throw new AssertionError("template id " + HEADER.templateId());
         };
     }

@@ -203,6 +203,7 @@ final class TypeSource
         add.accept("boolean playersMayCreate", rules.playersMayCreate());
         add.accept("int graceSeconds", rules.graceSeconds());
         add.accept("boolean wantsStandby", rules.wantsStandby());
+        add.accept("boolean allowsFarStandby", rules.allowsFarStandby());
         add.accept("boolean isDurable", rules.durable());
         final String spectators = Rules.Spectators.class.getCanonicalName();
         add.accept(spectators + " spectatorsSee", spectators + "." + spectatorsSee());

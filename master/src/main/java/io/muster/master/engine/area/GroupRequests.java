@@ -235,7 +235,7 @@ public final class GroupRequests
         for (int i = 0; i < group.seats(); i++)
         {
             final int user = group.member(first, i);
-            final RefusalCode refusal = users.isDetached(user) ? RefusalCode.USER_DETACHED : refusalOfMember(user);
+            final RefusalCode refusal = users.isAbsent(user) ? RefusalCode.USER_DETACHED : refusalOfMember(user);
             if (refusal != RefusalCode.NONE)
             {
                 causeId = users.id(user);

@@ -267,7 +267,7 @@ final class Journeys implements JourneyKeeper
         for (int record = first; record != NONE; record = next(record))
         {
             final int user = travellers.user(record);
-            final RefusalCode refusal = users.isDetached(user) ? RefusalCode.USER_DETACHED :
+            final RefusalCode refusal = users.isAbsent(user) ? RefusalCode.USER_DETACHED :
                 transfers.refusalOfInstance(users.instanceId(user));
             if (refusal != RefusalCode.NONE)
             {

@@ -9,6 +9,7 @@ import io.muster.master.engine.directory.ClientTypes;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.directory.RegionDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.event.InstanceRequest;
@@ -72,7 +73,10 @@ final class Layers
     private final SeatRequests requests;
     private final GameEvents events;
     private final LogClock clock;
+    private final RegionDirectory regions;
     private int chosen;
+    /** The region that is being searched for a layer, or 0 for all. */
+    private long region;
 
     Layers(
         final Directories directories,
@@ -87,6 +91,7 @@ final class Layers
         byDue = (SortedIndex)table.index(SORTED_NONZERO, DUE_MS);
         instances = directories.instances();
         nodes = directories.nodes();
+        regions = directories.regions();
         clientTypes = directories.clientTypes();
         users = directories.users();
         level = directories.settings().level();
@@ -159,14 +164,19 @@ final class Layers
             chooseAmongStrangers(user, group, area, 1 + mates.count());
     }
 
-    /** Nobody is refused for the sake of members that are only expected. */
+    /** The nearest region with room wins. Nobody is refused for the sake of members that are only expected. */
     private RefusalCode chooseAmongStrangers(
         final int user, final Companions group, final int area, final int partySize)
     {
         final long partySeats =
             Math.max(group.seats(), Math.min(partySize, areas.get(area, CAPACITY) - areas.get(area, RESERVE)));
-        final RefusalCode refusal =
-            findRoom(user, group, area, partySeats, true) ? RefusalCode.NONE : open(user, group, area);
+        final long home = placement.regionOf(user, group);
+        RefusalCode refusal = RefusalCode.AREA_FULL;
+        for (int rank = 0; rank == 0 || region != 0 && refusal != RefusalCode.NONE; rank++)
+        {
+            region = regions.nearest(home, rank);
+            refusal = findRoom(user, group, area, partySeats, true) ? RefusalCode.NONE : open(area);
+        }
         return refusal == RefusalCode.NONE || findRoom(user, group, area, group.seats(), true) ||
             findRoom(user, group, area, group.seats(), false) ? RefusalCode.NONE : refusal;
     }
@@ -211,7 +221,7 @@ final class Layers
             final int taken = instances.seatsTakenCount(instanceOf(layer));
             if (taken + (countsExpected ? expected.countIn(get(layer, ID)) : 0) <= takenMax &&
                 (chosen == NONE || sign * taken > sign * instances.seatsTakenCount(chosen)) &&
-                !isOld(layer) && admits(user, group, get(layer, ID)))
+                regions.hasInstance(region, instanceOf(layer)) && !isOld(layer) && admits(user, group, get(layer, ID)))
             {
                 chosen = instanceOf(layer);
             }
@@ -220,19 +230,13 @@ final class Layers
         return chosen != NONE;
     }
 
-    private RefusalCode open(final int user, final Companions group, final int area)
+    private RefusalCode open(final int area)
     {
-        final IntArrayList players = placement.newPlayers();
-        for (int i = 0; i < group.seats(); i++)
-        {
-            players.addInt(group.member(user, i));
-        }
-
         final long key = areas.get(area, AreaDirectory.KEY);
         final InstanceRequest request = areas.requestOf(area);
         final RefusalCode refusal = table.slab().isFull() || countPlaying(key) >= areas.get(area,
             AreaDirectory.LAYERS_MAX) ? RefusalCode.AREA_FULL :
-            placement.find(request.typeHead(), request.typeTail(), request.seats());
+            placement.findIn(region, request.typeHead(), request.typeTail(), request.seats());
         if (refusal == RefusalCode.NONE)
         {
             chosen = placement.open(clock.nowMs(), true);

@@ -88,6 +88,12 @@ public final class UserCommands
         }
     }
 
+    /** Refuses a login that has waited in a region that was cut off. The player may be at another node by now. */
+    public void refuseOutdated(final Node from, final UserEnterDecoder command)
+    {
+        userEvents.userRefused(from, command.connectionId(), RefusalCode.REGION_CUT);
+    }
+
     /**
      * Refuses a key of another cluster, or of another user that had the same id before the data of the masters was
      * deleted or restored. Commands before version 3 have neither number.

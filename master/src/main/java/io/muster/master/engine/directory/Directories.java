@@ -30,6 +30,7 @@ public final class Directories
     private final InstanceDirectory instances;
     private final UserDirectory users;
     private final GuildMembers guildMembers;
+    private final RegionDirectory regions;
 
     /** @param initial limits and times in force until the log has its own. */
     public Directories(final EngineSettings initial)
@@ -53,6 +54,7 @@ public final class Directories
         instances = new InstanceDirectory(tables, nodes, versions);
         users = new UserDirectory(tables, nodes);
         guildMembers = new GuildMembers(tables);
+        regions = new RegionDirectory(tables, nodes, instances, users);
     }
 
     /** Returns the limits and times in force. */
@@ -115,6 +117,12 @@ public final class Directories
     public NodeDirectory nodes()
     {
         return nodes;
+    }
+
+    /** Returns the regions of the nodes. */
+    public RegionDirectory regions()
+    {
+        return regions;
     }
 
     /** Returns the instances, starting or running. */

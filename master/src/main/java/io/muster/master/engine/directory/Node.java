@@ -140,13 +140,13 @@ public final class Node
         put(NodeFields.LOCATION, kind() == NodeKind.GAME && get(NodeFields.LOCATION) == RESTORED ? RESTORED : 0);
     }
 
-    /** Marks a game node that keeps its instances although it is silent, or that is back. */
+    /** Marks a node that keeps its instances or users although it is silent, or that is back. */
     public void setSuspended(final boolean isSuspended)
     {
         put(NodeFields.SUSPENDED, isSuspended ? 1 : 0);
     }
 
-    /** True while a game node is up but silent. It gets no new instances and players. */
+    /** True while a node is up but silent. It gets no new instances and players. */
     public boolean isSuspended()
     {
         return get(NodeFields.SUSPENDED) != 0;
@@ -379,7 +379,7 @@ public final class Node
         put(NodeFields.ZONE, zone);
     }
 
-    /** Sets the region of a game node. @param name the whole buffer; empty for none. */
+    /** Sets the region. @param name the whole buffer; empty for none. */
     public void setRegion(final DirectBuffer name)
     {
         put(NodeFields.REGION, hashOfRegion(name));

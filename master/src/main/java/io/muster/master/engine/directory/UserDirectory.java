@@ -426,6 +426,12 @@ public final class UserDirectory
         return nodeId(user) == DETACHED;
     }
 
+    /** True if the user is detached, or its region is cut off. Nobody should wait for such a user. */
+    public boolean isAbsent(final int user)
+    {
+        return isDetached(user) || nodes.byId(nodeId(user)).isSuspended();
+    }
+
     /** Returns the connection to which the user is attached, or 0. */
     public long connectionId(final int user)
     {

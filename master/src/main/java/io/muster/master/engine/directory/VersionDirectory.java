@@ -77,6 +77,8 @@ public final class VersionDirectory
     public static final Field IS_LIVE = GAMES.flag("live", VersionGameRecordDecoder.isLiveEncodingOffset());
     public static final Field START_TIMEOUT_MS =
         GAMES.internal("start-timeout", VersionGameRecordDecoder.startTimeoutMsEncodingOffset(), Integer.BYTES);
+    public static final Field EDITION =
+        GAMES.internal("edition", VersionGameRecordDecoder.reservedEncodingOffset(), Byte.BYTES);
 
     public final Table table;
     public final Table games;
@@ -106,7 +108,7 @@ public final class VersionDirectory
         return version;
     }
 
-    public void addGame(final int version, final int type, final DescribeGameDecoder description)
+    public void addGame(final int version, final int type, final DescribeGameDecoder description, final int edition)
     {
         final Slab slab = games.slab();
         final int game = games.allocate();
@@ -118,6 +120,7 @@ public final class VersionDirectory
         slab.put(game, SEATS_MIN, description.seatsMin());
         slab.put(game, SEATS_MAX, description.seatsMax());
         slab.put(game, START_TIMEOUT_MS, description.startTimeoutMs());
+        slab.put(game, EDITION, edition);
         games.link(game);
     }
 

@@ -8,11 +8,13 @@ import io.muster.master.engine.directory.ClientTypes;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.InstanceFields;
+import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.findrecords.InstanceConditions;
 import io.muster.master.engine.query.Query;
 import io.muster.master.engine.query.ResultPage;
 import io.muster.master.engine.query.Search;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.muster.codecs.RefusalCode.NONE;
 
@@ -23,15 +25,17 @@ public final class RoomLists
     private final InstanceDirectory instances;
     private final InstanceConditions conditions;
     private final RoomsFoundWriter writer;
+    private final UnsafeBuffer regionName = new UnsafeBuffer(0, 0);
     private long recordsRead;
     private long clientTypes;
+    private long region;
 
     public RoomLists(final Directories directories)
     {
         this.directories = directories;
         instances = directories.instances();
         conditions = new InstanceConditions(directories);
-        writer = new RoomsFoundWriter(instances, directories.attributes());
+        writer = new RoomsFoundWriter(directories);
     }
 
     /**
@@ -68,6 +72,8 @@ public final class RoomLists
             return refusal;
         }
 
+        message.wrapRegion(regionName);
+        region = Node.hashOfRegion(regionName);
         final boolean hasMore = message.includesFullRaw() == BooleanType.TRUE.value() ?
             writeListed(type, message.afterInstanceId(), message.roomsMax()) :
             writeOpen(type, message.afterInstanceId(), message.roomsMax());
@@ -142,7 +148,8 @@ public final class RoomLists
 
     private boolean fits(final int instance)
     {
-        return directories.clientTypes().fit(clientTypes, instances.versions().gameOf(instance));
+        return directories.clientTypes().fit(clientTypes, instances.versions().gameOf(instance)) &&
+            directories.regions().hasInstance(region, instance);
     }
 
     /** Writes all listed rooms, by a walk over the instances of the game. Returns true if there may be more. */

@@ -4,8 +4,10 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.LabelBytesEncoder;
 import io.muster.codecs.ListedRoomEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.NameStringEncoder;
 import io.muster.codecs.RoomsFoundEncoder;
 import io.muster.master.engine.directory.AttributeDirectory;
+import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.RoomDirectory;
 import io.muster.master.engine.query.Query;
@@ -21,22 +23,25 @@ final class RoomsFoundWriter
         AttributeDirectory.ATTRIBUTES_MAX * ListedRoomEncoder.AttributesEncoder.sbeBlockLength() +
         ListedRoomEncoder.TagsEncoder.sbeHeaderSize() +
         AttributeDirectory.TAGS_MAX * ListedRoomEncoder.TagsEncoder.sbeBlockLength() +
-        ListedRoomEncoder.labelHeaderLength() + LabelBytesEncoder.lengthMaxValue();
+        ListedRoomEncoder.labelHeaderLength() + LabelBytesEncoder.lengthMaxValue() +
+        ListedRoomEncoder.regionHeaderLength() + NameStringEncoder.lengthMaxValue();
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final RoomsFoundEncoder found = new RoomsFoundEncoder();
     private final ListedRoomEncoder room = new ListedRoomEncoder();
     private final UnsafeBuffer roomBuffer = new UnsafeBuffer(new byte[ROOM_BYTES_MAX]);
+    private final Directories directories;
     private final InstanceDirectory instances;
     private final RoomDirectory rooms;
     private final AttributeDirectory attributes;
     private RoomsFoundEncoder.RoomsEncoder group;
     private int count;
 
-    RoomsFoundWriter(final InstanceDirectory instances, final AttributeDirectory attributes)
+    RoomsFoundWriter(final Directories directories)
     {
-        this.instances = instances;
-        this.attributes = attributes;
+        this.directories = directories;
+        instances = directories.instances();
+        attributes = directories.attributes();
         rooms = instances.rooms();
     }
 
@@ -109,7 +114,8 @@ final class RoomsFoundWriter
         }
 
         final DirectBuffer label = rooms.label(instance);
-        return room.putLabel(label, 0, label.capacity()).region("").limit();
+        final DirectBuffer region = directories.regions().nameOf(directories.nodes().byId(instances.nodeId(instance)));
+        return room.putLabel(label, 0, label.capacity()).putRegion(region, 0, region.capacity()).limit();
     }
 
     private static BooleanType flag(final boolean isSet)

@@ -83,7 +83,7 @@ final class TicketEpochs
         {
             return RefusalCode.ALREADY_SEATED;
         }
-        return users.isDetached(user) || !nodes.byId(users.nodeId(user)).isResponsive() ? RefusalCode.USER_DETACHED :
+        return users.isAbsent(user) || !nodes.byId(users.nodeId(user)).isResponsive() ? RefusalCode.USER_DETACHED :
             RefusalCode.NONE;
     }
 

@@ -1,5 +1,6 @@
 package io.muster.master.engine.operation;
 
+import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.Node;
@@ -55,7 +56,7 @@ final class DrainRules
 
     private RefusalCode refusalByRoom(final Node node, final boolean isForced)
     {
-        collect(node, 0);
+        collect(node, 0, 0);
         final boolean isLast = room == 0 && !hasOther(node);
         return isLast ? isForced ? RefusalCode.NONE : RefusalCode.LAST_NODE :
             room < node.load() ? RefusalCode.NODES_TOO_FULL : RefusalCode.NONE;
@@ -69,32 +70,36 @@ final class DrainRules
 
     /**
      * Returns the session nodes that can take the players of a node. Players that other drains have yet to move need
-     * their share of the room.
+     * their share of the room. The players stay in their region if its nodes have enough room.
      *
      * @param rollBeganMs of the running roll, or 0. If the nodes that it has restarted have enough room, the others are
      *                    left out, since they would move the same players again.
      */
     DrainTargets targetsOf(final Node node, final long rollBeganMs)
     {
-        collect(node, rollBeganMs);
-        if (room < Math.max(1, node.load()))
+        final int needed = Math.max(1, node.load());
+        if (collect(node, rollBeganMs, node.region()) < needed && collect(node, 0, node.region()) < needed &&
+            collect(node, rollBeganMs, 0) < needed)
         {
-            collect(node, 0);
+            collect(node, 0, 0);
         }
         return targets;
     }
 
-    private void collect(final Node node, final long startedSinceMs)
+    /** Returns the room of the nodes that it has found. @param region 0 for all. */
+    private long collect(final Node node, final long startedSinceMs, final long region)
     {
         targets.clear();
         room = 0;
         for (Node other = nodes.first(); other != null; other = nodes.next(other))
         {
-            if (isOther(other, node) && other.isDraining())
+            final boolean isNear = isOther(other, node) && (region == 0 || other.region() == region) &&
+                (other.kind() != NodeKind.SESSION || !other.isSuspended());
+            if (isNear && other.isDraining())
             {
                 room -= other.load();
             }
-            else if (isOther(other, node) && other.hasStartedSince(startedSinceMs))
+            else if (isNear && other.hasStartedSince(startedSinceMs))
             {
                 final int free = Math.max(0, other.registration().capacity() - other.load());
                 targets.add(other.nodeId(), free);
@@ -102,6 +107,7 @@ final class DrainRules
             }
         }
         room = Math.max(0, room);
+        return room;
     }
 
     private boolean hasOther(final Node node)

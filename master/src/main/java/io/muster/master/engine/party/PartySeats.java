@@ -9,6 +9,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.RegionDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.findrecords.InstanceConditions;
 import io.muster.master.engine.query.Query;
@@ -29,6 +30,7 @@ final class PartySeats
     private final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
     private final UserDirectory users;
     private final InstanceDirectory instances;
+    private final RegionDirectory regions;
     private final GameTypeDirectory gameTypes;
     private final InstanceConditions conditions;
     private final PartyDirectory parties;
@@ -44,6 +46,7 @@ final class PartySeats
     {
         users = directories.users();
         instances = directories.instances();
+        regions = directories.regions();
         gameTypes = directories.gameTypes();
         conditions = new InstanceConditions(directories);
         this.parties = parties;
@@ -97,7 +100,7 @@ final class PartySeats
         {
             final int user = companions.member(leader, i);
             isAnySeated |= users.instanceId(user) != 0;
-            absent = users.isDetached(user) ? user : absent;
+            absent = users.isAbsent(user) ? user : absent;
         }
 
         if (isAnySeated && absent != UserDirectory.NONE)
@@ -152,14 +155,20 @@ final class PartySeats
         return RefusalCode.NONE;
     }
 
-    /** Walks over the open rooms without a query plan, so that the result depends on replicated state alone. */
     private boolean joinFirstMatch(final int leader, final int type)
     {
         final Query query = conditions.end();
+        final long home = seats.regionOf(leader, companions);
+        return joinFirstMatch(leader, type, query, home) || home != 0 && joinFirstMatch(leader, type, query, 0);
+    }
+
+    /** Walks over the open rooms without a query plan, so that the result depends on replicated state alone. */
+    private boolean joinFirstMatch(final int leader, final int type, final Query query, final long region)
+    {
         int instance = instances.openAfter(type, 0);
         for (int read = 0; instance != InstanceDirectory.NONE && read < ROOMS_READ_MAX; read++)
         {
-            if (query.matches(instances.table().slab(), instance) &&
+            if (regions.hasInstance(region, instance) && query.matches(instances.table().slab(), instance) &&
                 seats.tryJoin(leader, instance, joinData, companions))
             {
                 return true;

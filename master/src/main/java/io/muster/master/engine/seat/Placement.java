@@ -10,6 +10,7 @@ import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.NodeVersions;
+import io.muster.master.engine.directory.RegionDirectory;
 import io.muster.master.engine.directory.SampleDirectory;
 import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.index.tree.SortedCursor;
@@ -35,6 +36,7 @@ public final class Placement
     private final VersionDirectory versions;
     private final NodeVersions nodeVersions;
     private final ClientTypes clientTypes;
+    private final RegionDirectory regions;
     private final OperationDirectory operations;
     private final IntPredicate hasRoomForResults;
     private final SortedCursor byLoad = new SortedCursor();
@@ -58,6 +60,7 @@ public final class Placement
         versions = directories.versions();
         nodeVersions = directories.nodeVersions();
         clientTypes = directories.clientTypes();
+        regions = directories.regions();
     }
 
     /** Returns an empty list for the users whose clients the next instance must fit. */
@@ -68,24 +71,66 @@ public final class Placement
     }
 
     /**
-     * Selects a node.
+     * Selects a node in the region of most players, or else in the nearest region that has room.
      *
      * @param seatsAsked requested number of seats; 0: the game's default.
      * @return NONE, or the refusal of the node that came closest.
      */
     public RefusalCode find(final long typeHead, final long typeTail, final int seatsAsked)
     {
-        return findIn(0, typeHead, typeTail, seatsAsked);
+        return findNear(regions.ofMost(players), typeHead, typeTail, seatsAsked);
     }
 
-    /** Selects a node of a region; any node if none of that region runs the game. @param regionHash 0 for any. */
+    /**
+     * Selects a node for a match. A game without an edition waits while its region is full, as in release 0.4, and
+     * leaves the region only if no node there runs the game.
+     *
+     * @param regionHash that the latencies of the tickets have chosen, or 0.
+     */
     public RefusalCode find(final long typeHead, final long typeTail, final int seatsAsked, final long regionHash)
     {
+        if (regionHash == 0)
+        {
+            return find(typeHead, typeTail, seatsAsked);
+        }
         final RefusalCode refusal = findIn(regionHash, typeHead, typeTail, seatsAsked);
-        return refusal == RefusalCode.GAME_TYPE_UNKNOWN ? findIn(0, typeHead, typeTail, seatsAsked) : refusal;
+        return refusal == RefusalCode.GAME_TYPE_UNKNOWN || refusal == RefusalCode.GAME_NODES_FULL && hasEdition() ?
+            findNear(regionHash, typeHead, typeTail, seatsAsked) : refusal;
     }
 
-    private RefusalCode findIn(final long regionHash, final long typeHead, final long typeTail, final int seatsAsked)
+    private boolean hasEdition()
+    {
+        final int live = versions.mainGameOf(type);
+        return live != Slab.NONE && versions.ofGame(live, VersionDirectory.EDITION) != 0;
+    }
+
+    /** Selects a node of a region, or else of the nearest region that has room. */
+    RefusalCode findNear(final long home, final long typeHead, final long typeTail, final int seatsAsked)
+    {
+        for (int rank = 0;; rank++)
+        {
+            final long next = regions.nearest(home, rank);
+            final RefusalCode refusal = findIn(next, typeHead, typeTail, seatsAsked);
+            if (refusal == RefusalCode.NONE || next == 0)
+            {
+                return refusal;
+            }
+        }
+    }
+
+    /** Returns the region of most of a user and its companions, or 0. They are the {@link #newPlayers} then. */
+    public long regionOf(final int user, final Companions companions)
+    {
+        players.clear();
+        for (int i = 0; i < companions.seats(); i++)
+        {
+            players.addInt(companions.member(user, i));
+        }
+        return regions.ofMost(players);
+    }
+
+    /** Selects a node of one region. @param regionHash 0 for any. */
+    public RefusalCode findIn(final long regionHash, final long typeHead, final long typeTail, final int seatsAsked)
     {
         if (samples.isOff(typeHead, typeTail))
         {

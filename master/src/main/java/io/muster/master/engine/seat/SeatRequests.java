@@ -28,8 +28,8 @@ import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.engine.slab.Hash64;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -158,7 +158,7 @@ public final class SeatRequests
     private int openRoom(final int user)
     {
         final int type = gameTypes.numberOf(wanted.typeHead(), wanted.typeTail());
-        final long key = wanted.key(placement.seatsOf(wanted.typeHead(), wanted.typeTail(), wanted.seats()));
+        final long key = keyOf(user, placement.seatsOf(wanted.typeHead(), wanted.typeTail(), wanted.seats()));
         int instance = rooms.openAfter(key, 0);
         for (int tried = 0; instance != InstanceDirectory.NONE && tried < ROOMS_TRIED_MAX; tried++)
         {
@@ -171,6 +171,13 @@ public final class SeatRequests
             instance = rooms.openAfter(key, instances.id(instance));
         }
         return InstanceDirectory.NONE;
+    }
+
+    /** Requests from different regions are not equal, so that join or create finds no far room. */
+    private long keyOf(final int user, final int seatsMax)
+    {
+        final long region = placement.regionOf(user, companions);
+        return region == 0 ? wanted.key(seatsMax) : Hash64.of(wanted.key(seatsMax), region) | 1;
     }
 
     private void create(final int user, final boolean isUnlisted, final boolean hasCode)
@@ -190,7 +197,7 @@ public final class SeatRequests
             // The versions of a game may have other defaults, and join or create must find the rooms of all.
             final int seatsMax = instances.versions().gameOf(instance) == InstanceDirectory.NONE ?
                 placement.seats() : placement.seatsOf(wanted.typeHead(), wanted.typeTail(), wanted.seats());
-            rooms.setOptions(instance, wanted.key(seatsMax), code, isUnlisted);
+            rooms.setOptions(instance, keyOf(user, seatsMax), code, isUnlisted);
         }
         gameEvents.startInstance(instance, seedOf(instances.id(instance), clock.timestampMs()), wanted, Keyword.NONE);
         offer(user, instance, wanted.joinData());
@@ -230,12 +237,8 @@ public final class SeatRequests
             return RefusalCode.RATE_LIMITED;
         }
 
-        final IntArrayList all = placement.newPlayers();
-        for (int i = 0; i < companions.seats(); i++)
-        {
-            all.addInt(companions.member(user, i));
-        }
-        final RefusalCode refusal = placement.find(request.typeHead(), request.typeTail(), request.seats());
+        final RefusalCode refusal = placement.findNear(
+            placement.regionOf(user, companions), request.typeHead(), request.typeTail(), request.seats());
         return refusal == RefusalCode.NONE && placement.seats() < companions.seats() ?
             RefusalCode.PARTY_TOO_LARGE : refusal;
     }
@@ -309,6 +312,12 @@ public final class SeatRequests
             offer(user, instance, playerBytes);
         }
         return isJoined;
+    }
+
+    /** Returns the region of most of a user and its companions, or 0. */
+    public long regionOf(final int user, final Companions party)
+    {
+        return placement.regionOf(user, party);
     }
 
     /** True if the master may send a user and its companions to a layer. Blocks do not count there. */

@@ -93,7 +93,7 @@ public final class Moves
             (toNodeId == 0 || standbys.get(known, NODE) == toNodeId);
         final RefusalCode code = isOnTarget ? RefusalCode.NONE :
             toNodeId != 0 ? placement.refusalOf(instance, nodes.byId(toNodeId)) :
-            placement.find(instance, 0) == null ? RefusalCode.NO_OTHER_NODE : RefusalCode.NONE;
+            placement.find(instance, 0, true) == null ? RefusalCode.NO_OTHER_NODE : RefusalCode.NONE;
         return code != RefusalCode.NONE || start(standbys.open(instanceId), operationId, toNodeId) ?
             code : RefusalCode.INSTANCES_FULL;
     }

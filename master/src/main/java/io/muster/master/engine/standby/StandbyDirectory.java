@@ -53,6 +53,8 @@ final class StandbyDirectory
         STANDBYS.internal("commands", StandbyRecordDecoder.commandCountEncodingOffset(), Long.BYTES);
     static final Field TO = STANDBYS.internal("to", StandbyRecordDecoder.toNodeIdEncodingOffset(), Integer.BYTES);
     static final Field IS_WANTED = STANDBYS.flag("wanted", StandbyRecordDecoder.isWantedEncodingOffset());
+    static final Field ALLOWS_FAR =
+        STANDBYS.internal("allows-far", StandbyRecordDecoder.allowsFarStandbyEncodingOffset(), Byte.BYTES);
     static final Field ATTEMPTS =
         STANDBYS.internal("attempts", StandbyRecordDecoder.attemptsEncodingOffset(), Byte.BYTES);
 

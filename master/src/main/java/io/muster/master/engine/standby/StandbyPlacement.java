@@ -32,11 +32,18 @@ final class StandbyPlacement
         this.clock = clock;
     }
 
-    /** Returns the best node for the standby of an instance, or null. @param toNodeId the only choice, or 0. */
-    Node find(final int instance, final long toNodeId)
+    /**
+     * Returns the best node for the standby of an instance, or null.
+     *
+     * @param toNodeId the only choice, or 0.
+     * @param mayBeFar false to stay in the {@code node.region} of the primary. A far standby delays each output by a
+     *                 round trip, and stalls its game while the link between the regions is cut.
+     */
+    Node find(final int instance, final long toNodeId, final boolean mayBeFar)
     {
         final NodeDirectory nodes = directories.nodes();
         final Node primary = nodes.byId(instances.nodeId(instance));
+        final boolean mayLeave = mayBeFar || directories.regions().of(primary) == 0;
         Node best = null;
         long bestCost = Long.MAX_VALUE;
         for (Node node = nodes.first(); node != null; node = nodes.next(node))
@@ -44,6 +51,7 @@ final class StandbyPlacement
             final long cost = loadOf(node) + (node.region() == primary.region() ? 0 : OTHER_REGION_COST) +
                 (primary.zone() != 0 && node.zone() == primary.zone() ? SAME_ZONE_COST : 0);
             if (cost < bestCost && (toNodeId == 0 || toNodeId == node.nodeId()) &&
+                (mayLeave || node.region() == primary.region()) &&
                 refusalOf(instance, node) == RefusalCode.NONE && isAnswering(node))
             {
                 best = node;

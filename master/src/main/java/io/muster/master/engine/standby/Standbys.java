@@ -28,6 +28,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.function.IntConsumer;
 
+import static io.muster.master.engine.standby.StandbyDirectory.ALLOWS_FAR;
 import static io.muster.master.engine.standby.StandbyDirectory.ALONE;
 import static io.muster.master.engine.standby.StandbyDirectory.ATTEMPTS;
 import static io.muster.master.engine.standby.StandbyDirectory.CODE;
@@ -129,6 +130,8 @@ public final class Standbys implements Feature
             if (record != NONE && standbys.get(record, NODE) == 0)
             {
                 standbys.put(record, IS_WANTED, 1);
+                standbys.put(record, ALLOWS_FAR,
+                    level.has(Capability.REGIONS) && command.allowsFarStandbyRaw() == BooleanType.TRUE.value() ? 1 : 0);
                 onDue(record);
             }
             if (record == NONE || standbys.get(record, NODE) == 0)
@@ -382,7 +385,8 @@ public final class Standbys implements Feature
         else if (!instances.rooms().isOver(pairs.instanceOf(record)))
         {
             final Node standby = pairs.primaryOf(record).isSuspended() ? null :
-                placement.find(pairs.instanceOf(record), Math.max(0, standbys.get(record, TO)));
+                placement.find(pairs.instanceOf(record), Math.max(0, standbys.get(record, TO)),
+                pairs.isMoving(record) || standbys.get(record, ALLOWS_FAR) != 0);
             if (standby == null)
             {
                 fail(record, RefusalCode.NO_OTHER_NODE);

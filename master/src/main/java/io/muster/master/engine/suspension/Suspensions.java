@@ -7,6 +7,8 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.directory.RegionDirectory;
+import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.log.LogClock;
@@ -22,12 +24,18 @@ import java.util.function.IntConsumer;
  * <p>
  * A suspended node stays up, with its incarnation and its link. What changes meanwhile waits as events in its outbox,
  * and as commands in the node. So the ordinary exchange of both reconciles seats and instances when the node is back.
+ * <p>
+ * A region in which all nodes are silent is probably cut off, and still playing. All of its nodes are suspended, also
+ * idle game nodes and session nodes. The users of such a session node stay attached, so no grace time runs. A ban or a
+ * login elsewhere takes effect at once, and waits in the outbox like any other change.
  */
 public final class Suspensions implements Feature
 {
     private final NodeSuspendedEncoder nodeSuspended = new NodeSuspendedEncoder();
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
+    private final UserDirectory users;
+    private final RegionDirectory regions;
     private final ClusterSettings settings;
     private final OutboxWriter outboxes;
     private final LogClock clock;
@@ -38,6 +46,8 @@ public final class Suspensions implements Feature
     {
         nodes = directories.nodes();
         instances = directories.instances();
+        users = directories.users();
+        regions = directories.regions();
         settings = directories.settings();
         this.outboxes = outboxes;
         this.clock = clock;
@@ -51,8 +61,9 @@ public final class Suspensions implements Feature
     public boolean keep(final Node node)
     {
         final EngineSettings times = settings.inForce();
-        final boolean isKept = node.kind() == NodeKind.GAME &&
-            (node.load() > 0 || node.isSuspended() && !node.isSuspected()) &&
+        final boolean isKept = (node.kind() == NodeKind.GAME && node.load() > 0 ||
+            node.isSuspended() && !node.isSuspected() ||
+            regions.isSilentSince(node, clock.nowMs() - times.leaseMs() / 2)) &&
             settings.level().inForce() >= FeatureLevel.SURVIVAL &&
             clock.nowMs() - node.lastContactMs() < times.leaseMs() + times.reclaimMs();
         if (isKept)
@@ -95,7 +106,16 @@ public final class Suspensions implements Feature
     /** Handles a node whose lease is valid. */
     public void resume(final Node node)
     {
-        if (node.isSuspended() && !node.isSuspected())
+        if (node.isSuspended() && !node.isSuspected() && node.kind() == NodeKind.GAME)
+        {
+            publish(node, false);
+        }
+    }
+
+    /** Handles a session node that has learnt of its suspension, and whose earlier commands are all applied. */
+    public void onBack(final Node node)
+    {
+        if (node.isSuspended() && node.kind() == NodeKind.SESSION)
         {
             publish(node, false);
         }
@@ -110,6 +130,18 @@ public final class Suspensions implements Feature
             {
                 outboxes.send(registered, encode(node));
             }
+        }
+    }
+
+    /** The users of a suspended session node whose outbox is full still get the time of a suspension to return. */
+    @Override
+    public void onNodeLost(final Node lost)
+    {
+        final EngineSettings times = settings.inForce();
+        if (lost.kind() == NodeKind.SESSION && lost.isOverflowed() &&
+            regions.isSilentSince(lost, clock.nowMs() - times.leaseMs() / 2))
+        {
+            users.restartGrace(clock.nowMs() + times.reclaimMs());
         }
     }
 

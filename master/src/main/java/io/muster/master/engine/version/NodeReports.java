@@ -1,6 +1,7 @@
 package io.muster.master.engine.version;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.DescribeGameDecoder;
 import io.muster.codecs.DescribeVersionDecoder;
 import io.muster.codecs.GameTypes;
@@ -18,6 +19,7 @@ import io.muster.master.engine.directory.StoredBytes.BytesPurpose;
 import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.role.GameRole;
 import io.muster.master.engine.role.UnusedGameTypes;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -41,9 +43,11 @@ final class NodeReports
     private final StoredBytes bytes;
     private final VersionStates states;
     private final IntPredicate isLayer;
+    private final FeatureLevel level;
 
     NodeReports(final Directories directories, final VersionStates states, final IntPredicate isLayer)
     {
+        level = directories.settings().level();
         this.isLayer = isLayer;
         versions = directories.versions();
         loads = directories.nodeVersions();
@@ -99,7 +103,10 @@ final class NodeReports
             for (final GameOffer game : games)
             {
                 nextGame();
-                versions.addGame(version, gameTypes.numberOf(game.typeHead(), game.typeTail()), description);
+                final boolean hasEdition = level.has(Capability.REGIONS) &&
+                    description.edition() != DescribeGameDecoder.editionNullValue();
+                versions.addGame(version, gameTypes.numberOf(game.typeHead(), game.typeTail()), description,
+                    hasEdition ? description.edition() : 0);
             }
             if (versions.state(version) == VersionState.JAR)
             {

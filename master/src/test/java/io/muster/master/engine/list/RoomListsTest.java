@@ -148,7 +148,7 @@ class RoomListsTest
         }
 
         final PendingQuery pending = new PendingQuery();
-        assertTrue(pending.accept(query.buffer(), 0, query.limit(), 0));
+        assertTrue(pending.accept(query.buffer(), 0, query.region("").limit(), 0));
         pending.execute(engine, 0);
         assertTrue(FRAMES.isWhole(pending.result(), 0, pending.resultLength()));
         return linesOf(pending.result());
