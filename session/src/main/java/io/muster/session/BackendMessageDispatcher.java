@@ -15,6 +15,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NameCheckedDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
+import io.muster.codecs.NodeLocatedDecoder;
 import io.muster.codecs.NodeSuspendedDecoder;
 import io.muster.codecs.NodeUpDecoder;
 import io.muster.codecs.PlayerReplyDecoder;
@@ -23,6 +24,7 @@ import io.muster.codecs.QueryRefusedDecoder;
 import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.RecordsFoundDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RegionProbedDecoder;
 import io.muster.codecs.RoomsFoundDecoder;
 import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.SeatFlushedDecoder;
@@ -74,6 +76,8 @@ final class BackendMessageDispatcher implements BackendListener
     private final GuildChangedDecoder guildChanged = new GuildChangedDecoder();
     private final GuildStatesChangedDecoder guildStatesChanged = new GuildStatesChangedDecoder();
     private final NodeUpDecoder nodeUp = new NodeUpDecoder();
+    private final NodeLocatedDecoder nodeLocated = new NodeLocatedDecoder();
+    private final RegionProbedDecoder regionProbed = new RegionProbedDecoder();
     private final NodeGoneDecoder nodeGone = new NodeGoneDecoder();
     private final NodeDrainingDecoder nodeDraining = new NodeDrainingDecoder();
     private final UserEnteredDecoder userEntered = new UserEnteredDecoder();
@@ -134,6 +138,7 @@ final class BackendMessageDispatcher implements BackendListener
         features.accountGuard.onRules(rules);
         features.publisher.onRules(rules);
         features.nearerNodes.onRules(rules);
+        features.region.onRules(rules);
     }
 
     @Override
@@ -153,12 +158,13 @@ final class BackendMessageDispatcher implements BackendListener
     {
         switch (templateId)
         {
-            case NodeUpDecoder.TEMPLATE_ID -> features.nodes.on(nodeUp.wrapAndApplyHeader(buffer, offset, header));
+            case NodeUpDecoder.TEMPLATE_ID -> on(nodeUp.wrapAndApplyHeader(buffer, offset, header));
+            case NodeLocatedDecoder.TEMPLATE_ID ->
+                features.region.on(nodeLocated.wrapAndApplyHeader(buffer, offset, header));
             case NodeGoneDecoder.TEMPLATE_ID ->
                 features.onNodeGone(nodeGone.wrapAndApplyHeader(buffer, offset, header).nodeId());
             case NodeDrainingDecoder.TEMPLATE_ID -> on(nodeDraining.wrapAndApplyHeader(buffer, offset, header));
-            case NodeSuspendedDecoder.TEMPLATE_ID ->
-                features.outages.on(nodeSuspended.wrapAndApplyHeader(buffer, offset, header));
+            case NodeSuspendedDecoder.TEMPLATE_ID -> on(nodeSuspended.wrapAndApplyHeader(buffer, offset, header));
             case UserEnteredDecoder.TEMPLATE_ID -> on(userEntered.wrapAndApplyHeader(buffer, offset, header));
             case UserRefusedDecoder.TEMPLATE_ID ->
                 features.logins.on(userRefused.wrapAndApplyHeader(buffer, offset, header));
@@ -201,6 +207,18 @@ final class BackendMessageDispatcher implements BackendListener
             case SlotsChangedDecoder.TEMPLATE_ID -> on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));
             default -> unknown.increment();
         }
+    }
+
+    private void on(final NodeUpDecoder event)
+    {
+        features.nodes.on(event);
+        features.region.onNodeUp(event.nodeId(), event.kind());
+    }
+
+    private void on(final NodeSuspendedDecoder event)
+    {
+        features.outages.on(event);
+        features.region.on(event);
     }
 
     private void on(final NodeDrainingDecoder event)
@@ -323,6 +341,8 @@ final class BackendMessageDispatcher implements BackendListener
                 features.seats.on(seatFlushed.wrapAndApplyHeader(buffer, offset, header));
             case SeatWaitsForStoreDecoder.TEMPLATE_ID ->
                 features.outages.on(seatWaitsForStore.wrapAndApplyHeader(buffer, offset, header));
+            case RegionProbedDecoder.TEMPLATE_ID ->
+                features.region.on(regionProbed.wrapAndApplyHeader(buffer, offset, header));
             case InviteeCheckedDecoder.TEMPLATE_ID ->
                 features.requests.on(inviteeChecked.wrapAndApplyHeader(buffer, offset, header));
             case TicketCheckedDecoder.TEMPLATE_ID ->

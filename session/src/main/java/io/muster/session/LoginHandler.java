@@ -20,6 +20,7 @@ import io.muster.session.limit.SpareConnections;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
+import io.muster.session.region.OwnRegion;
 import io.muster.session.world.WorldNodes;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -283,6 +284,11 @@ final class LoginHandler implements Feature
             return;
         }
         event.wrapText(text);
+        if (event.code() == RefusalCode.REGION_CUT)
+        {
+            closer.close(player, OwnRegion.codeFor(player));
+            return;
+        }
         if (player.state() == LOGGING_IN)
         {
             refuseLogin(player, event.code(), text);

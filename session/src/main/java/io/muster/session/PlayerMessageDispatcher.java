@@ -32,8 +32,11 @@ import io.muster.codecs.WatchRoomsDecoder;
 import io.muster.session.frame.FrameKind;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerState;
+import io.muster.session.region.OwnRegion;
 import io.muster.session.ring.InboundListener;
 import org.agrona.DirectBuffer;
+
+import java.nio.ByteOrder;
 
 /**
  * Dispatches the messages of players. The gateway has checked their format; their handlers check if they are allowed.
@@ -104,6 +107,10 @@ final class PlayerMessageDispatcher implements InboundListener
         }
         header.wrap(buffer, offset);
         player.schemaVersion = header.version();
+        if (features.region.isCut() && refuseWhileCut(player, buffer, offset))
+        {
+            return;
+        }
         switch (header.templateId())
         {
             case CheckInDecoder.TEMPLATE_ID ->
@@ -156,6 +163,26 @@ final class PlayerMessageDispatcher implements InboundListener
                 features.versions.on(player, readVersionFile.wrapAndApplyHeader(buffer, offset, header));
             default -> forward(player, buffer, offset, length);
         }
+    }
+
+    /** Returns true for a login or a call. An earlier client would give up its call after an unknown code. */
+    private boolean refuseWhileCut(final Player player, final DirectBuffer buffer, final int offset)
+    {
+        final int templateId = header.templateId();
+        if (player.state() == PlayerState.CONNECTED && (templateId == LoginDecoder.TEMPLATE_ID ||
+            templateId == LoginAccountDecoder.TEMPLATE_ID || templateId == ResumeDecoder.TEMPLATE_ID))
+        {
+            features.closer.close(player, OwnRegion.codeFor(player));
+            return true;
+        }
+        final boolean isRefused = FrameKind.of(templateId) == FrameKind.CALL && player.state().isLoggedIn() &&
+            OwnRegion.codeFor(player) == RefusalCode.REGION_CUT;
+        if (isRefused)
+        {
+            features.publisher.callRefused(player, RefusalCode.REGION_CUT,
+                buffer.getLong(offset + MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN));
+        }
+        return isRefused;
     }
 
     private void on(final Player player, final NameGuildDecoder message)

@@ -20,6 +20,7 @@ import io.muster.session.player.PendingRequests;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
+import io.muster.session.region.OwnRegion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -37,7 +38,8 @@ import java.nio.ByteOrder;
  * <p>
  * Only a few requests are read. A Leave waits at the {@link SeatBarrier}, and all later requests wait behind it. A
  * JoinParty, and a JoinRoom with a code, count towards the {@link WrongCodes} of their network. A request for a
- * seat waits for the {@link SeatAdmission}, and an invitation to a guild for the {@link InviteeChecks}.
+ * seat waits for the {@link SeatAdmission}, and an invitation to a guild for the {@link InviteeChecks}. While the region
+ * is cut off, only a Leave waits, and other new requests are refused.
  */
 final class RequestForwarder implements Feature
 {
@@ -56,9 +58,11 @@ final class RequestForwarder implements Feature
     private final SeatAdmission admission;
     private final WrongCodes wrongCodes;
     private final InviteeChecks invitees;
+    private final OwnRegion region;
 
     /** The checks that a request may have to pass on its way to the master. */
-    record Gates(SeatBarrier barrier, SeatAdmission admission, WrongCodes wrongCodes, InviteeChecks invitees)
+    record Gates(
+        SeatBarrier barrier, SeatAdmission admission, WrongCodes wrongCodes, InviteeChecks invitees, OwnRegion region)
     {
     }
 
@@ -77,6 +81,7 @@ final class RequestForwarder implements Feature
         admission = gates.admission;
         wrongCodes = gates.wrongCodes;
         invitees = gates.invitees;
+        region = gates.region;
         pending = players.requests();
     }
 
@@ -92,6 +97,13 @@ final class RequestForwarder implements Feature
             return;
         }
         final int templateId = FrameSchema.templateId(buffer, offset);
+        final boolean isNew = requestSeq > player.appliedRequestSeq && !isPending(player, requestSeq);
+        if (isNew && region.isCut() && templateId != LeaveDecoder.TEMPLATE_ID &&
+            OwnRegion.codeFor(player) == RefusalCode.REGION_CUT)
+        {
+            publisher.requestRefused(player, RefusalCode.REGION_CUT, requestSeq);
+            return;
+        }
         final boolean hasCode = templateId == JoinPartyDecoder.TEMPLATE_ID ||
             templateId == JoinRoomDecoder.TEMPLATE_ID &&
             joinRoom.wrapAndApplyHeader(buffer, offset, header).code() != 0;
@@ -101,7 +113,6 @@ final class RequestForwarder implements Feature
             return;
         }
 
-        final boolean isNew = requestSeq > player.appliedRequestSeq && !isPending(player, requestSeq);
         final PendingRequest request = pending.add(player, requestSeq, buffer, offset, length);
         request.hasCode = hasCode;
         request.awaitsAdmission = isNew && SeatAdmission.asksForSeat(templateId);

@@ -37,6 +37,7 @@ import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
 import io.muster.session.player.SessionNodeList;
+import io.muster.session.region.OwnRegion;
 import io.muster.session.ring.FrameRings;
 import io.muster.session.version.PublicFiles;
 import io.muster.session.world.CallForwarder;
@@ -52,6 +53,7 @@ final class SessionFeatures
     final CommandPublisher commands;
     final ConnectionCloser closer;
     final PeerNodes nodes;
+    final OwnRegion region;
     final AttachedUsers users;
     final SeatHandler seats;
     final LoginHandler logins;
@@ -101,6 +103,7 @@ final class SessionFeatures
         players = new Players(settings.gateway.eventLoops, settings.gateway.slotsPerLoop());
         commands = new CommandPublisher(backend, settings.gateway.connectionsMax);
         nodes = new PeerNodes(clock, backend, sessionNodes, publisher, counters);
+        region = new OwnRegion(settings.region, clock, backend, commands, sessionNodes, this::close);
         final SeatBarrier barrier =
             new SeatBarrier(clock, play, counters.flushesTimedOut, settings.attachRetryNs, this::onBarrierPassed);
         seats = new SeatHandler(clock, players, publisher, play, barrier, counters, settings.attachRetryNs);
@@ -109,8 +112,8 @@ final class SessionFeatures
         mutes = new MutedPlayers(clock, players, publisher);
         world = new WorldNodes(clock, players, publisher, backend, nodeId, mutes);
         invitees = new InviteeChecks(world);
-        requests = new RequestForwarder(clock, players, publisher, commands,
-            new RequestForwarder.Gates(barrier, admission, new WrongCodes(settings.gateway.limits), invitees));
+        requests = new RequestForwarder(clock, players, publisher, commands, new RequestForwarder.Gates(
+            barrier, admission, new WrongCodes(settings.gateway.limits), invitees, region));
         closer = new ConnectionCloser(players, publisher, commands, seats, requests, this::onLeaving, this::onClosed);
         logouts = new LogoutHandler(publisher, commands, closer, barrier, this::onLeaving);
         users = new AttachedUsers(clock, players, publisher, keys, commands, closer, counters);
@@ -135,13 +138,13 @@ final class SessionFeatures
         chatReaders = new ChannelReaders(clock, publisher, world, chatAccess);
         chat = new ChatCalls(publisher, world, chatAccess, chatReaders, chatRates, mutes, settings.visitorChat);
         accountGuard = new AccountGuard(clock, publisher, logins.names(), mutes, calls);
-        outages = new OutageNotices(clock, players, publisher, world);
+        outages = new OutageNotices(clock, players, publisher, world, region);
         versions = new PublicFiles(publisher);
         nearerNodes = new NearerNodes(publisher, sessionNodes, counters.nearerNodes, settings.namesNearerNodes);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
         inOrder = new Feature[]{
-            nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
+            region, nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
             watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages, balances, versions,
             nearerNodes, new NodeListUpdates(players, publisher, sessionNodes) };
     }
@@ -201,6 +204,11 @@ final class SessionFeatures
         {
             inOrder[i].sweep(player, nowNs);
         }
+    }
+
+    private void close(final Player player, final RefusalCode code)
+    {
+        closer.close(player, code);
     }
 
     /** The requests that wait for the blocks go now, and the next connection of the user would not report the gap. */

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
 import io.muster.session.gateway.GatewaySettings;
 import io.muster.session.list.ListSettings;
@@ -15,6 +16,7 @@ public final class SessionSettings
     public final GatewaySettings gateway;
     public final Path keyFile;
     public final long keyLifetimeMs;
+    final String region;
     final ListSettings lists;
     final long loginMaxNs;
     final long accountLoginMaxNs;
@@ -54,6 +56,7 @@ public final class SessionSettings
             "visitors may send chat messages; only accounts can be muted");
         namesNearerNodes = settings.flag("session.nearerNodes", true,
             "SDKs move to the front node that runs their instance; false: this node relays their packets");
+        region = NodeSettings.regionOf(settings);
         lists = new ListSettings(settings);
         reservedNames = Stream.of(settings.commaSeparated("session.reservedNames",
             "admin,administrator,moderator,muster,server,staff,support,system",

@@ -24,6 +24,7 @@ public final class FakeBackend implements Backend
     public final Queue<SentMessage> packets = new ArrayDeque<>();
     public final Map<Integer, String> gameNodes = new HashMap<>();
     public boolean isRegistered = true;
+    public boolean isMasterLate;
     public boolean isWindowFull;
     public boolean isQueriesFull;
     /** The game node to which nothing can be sent now, or 0. */
@@ -88,6 +89,12 @@ public final class FakeBackend implements Backend
     public boolean isRegistered()
     {
         return isRegistered;
+    }
+
+    @Override
+    public boolean isMasterLate(final long nowNs)
+    {
+        return isMasterLate;
     }
 
     @Override

@@ -132,7 +132,7 @@ public final class PlayerFrameEncoder
         final FindRoomsEncoder encoder = new FindRoomsEncoder().wrapAndApplyHeader(buffer, 0, HEADER)
             .queryId(queryId).putGameType(GameTypes.bytesOf(gameType), 0).roomsMax((short)20);
         encoder.conditionsCount(0);
-        return bytes(buffer, encoder.encodedLength());
+        return bytes(buffer, encoder.region("").encodedLength());
     }
 
     /** Encodes a watch of the rooms whose attribute {@code level} has a value. */
@@ -142,7 +142,7 @@ public final class PlayerFrameEncoder
         final WatchRoomsEncoder encoder = new WatchRoomsEncoder().wrapAndApplyHeader(buffer, 0, HEADER)
             .queryId(queryId).putGameType(GameTypes.bytesOf("arena"), 0).roomsMax((short)roomsMax);
         encoder.conditionsCount(1).next().field(Keyword.of("level")).low(level).test(ConditionTest.EQUAL);
-        return bytes(buffer, encoder.encodedLength());
+        return bytes(buffer, encoder.region("").encodedLength());
     }
 
     public static byte[] unwatchRooms(final long queryId)

@@ -56,8 +56,7 @@ public final class NodeSettings
         nodeId = settings.count("node.id", 1, 1, 1_000_000, "permanent and unique id of this node");
         host = Endpoint.withoutBrackets(
             settings.text("node.host", "127.0.0.1", "address of this machine to which other nodes connect"));
-        region = settings.text("node.region", "",
-            "region of this machine, such as eu; games start in the region of their players' session nodes");
+        region = regionOf(settings);
         eventPort = settings.count("node.eventPort", 0, 0, 65_535, "UDP port for the master's events; 0: any free one");
         playPort = settings.count("node.playPort", 0, 0, 65_535, "UDP port for play packets; 0: any free one");
         final String keyFile = settings.file(CLUSTER_KEY_FILE, "",
@@ -86,11 +85,19 @@ public final class NodeSettings
 
         Preflight.checkReachable("node.host", host);
         requireKey(settings, host);
-        settings.require(region.isEmpty() || isRegion(region), "node.region has " + REGION_FORM);
         settings.require(Integer.bitCount(termBytes) == 1, "node.term must be a power of two");
         settings.require(mtuBytes % 32 == 0, "node.mtu must be a multiple of 32");
         settings.require(mtuBytes <= termBytes / 8, "node.term must be at least eight times node.mtu");
         settings.require(mtuBytes <= socketBufferBytes, "node.socketBuffer must not be less than node.mtu");
+    }
+
+    /** Reads {@code node.region}. */
+    public static String regionOf(final Settings settings)
+    {
+        final String region = settings.text("node.region", "",
+            "region of this machine, such as eu; games start in the region of their players' session nodes");
+        settings.require(region.isEmpty() || isRegion(region), "node.region has " + REGION_FORM);
+        return region;
     }
 
     /** True if a text is a valid name of a region. */

@@ -86,6 +86,12 @@ public final class AeronBackend implements Backend
     }
 
     @Override
+    public boolean isMasterLate(final long nowNs)
+    {
+        return !link.isRegistered() || link.protocol().isMasterLate(nowNs);
+    }
+
+    @Override
     public long position()
     {
         return link.position();

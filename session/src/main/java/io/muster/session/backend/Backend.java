@@ -14,6 +14,12 @@ public interface Backend extends AutoCloseable
     /** True if this incarnation of the node is registered. */
     boolean isRegistered();
 
+    /** True while the node is not registered, or a command has waited for the master for a second or more. */
+    default boolean isMasterLate(final long nowNs)
+    {
+        return !isRegistered();
+    }
+
     /** Returns the highest log position seen in events. */
     long position();
 

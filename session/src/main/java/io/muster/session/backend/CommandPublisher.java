@@ -14,6 +14,7 @@ import io.muster.session.player.PendingRequest;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerState;
 import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
@@ -180,12 +181,17 @@ public final class CommandPublisher
 
     private void send(final int bodyLength)
     {
-        final int length = MessageHeaderEncoder.ENCODED_LENGTH + bodyLength;
-        if (backlog.size() == 0 && backend.sendCommand(buffer, 0, length))
+        send(buffer, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
+    }
+
+    /** Sends a command of a feature, header first. The caller has checked {@link #hasRoom}. */
+    public void send(final DirectBuffer command, final int length)
+    {
+        if (backlog.size() == 0 && backend.sendCommand(command, 0, length))
         {
             return;
         }
-        if (!backlog.write(MESSAGE_TYPE, buffer, 0, length))
+        if (!backlog.write(MESSAGE_TYPE, command, 0, length))
         {
             throw new IllegalStateException("the backlog for disconnected players is full");
         }

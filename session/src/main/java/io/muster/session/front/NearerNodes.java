@@ -10,7 +10,10 @@ import io.muster.session.player.Seat;
 import io.muster.session.player.SessionNodeList;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** Sends NearerNode when this node has relayed enough packets of a seat that a move is likely to pay. */
+/**
+ * Sends NearerNode when this node has relayed enough packets of a seat that a move is likely to pay. A player stays in
+ * its region, since its next instance starts where its session node is.
+ */
 public final class NearerNodes implements Feature
 {
     /** A move costs a handshake and a command of the master. A game with few packets, such as a lobby, gains little. */
@@ -51,7 +54,7 @@ public final class NearerNodes implements Feature
         final Seat seat = player.seat;
         if (seat.frontNodeId > 0 && seat.packets >= RELAYED_MIN && isOn && hasOrderedLogins && seat.isTaken() &&
             player.schemaVersion >= SINCE_VERSION && player.state() == PlayerState.LOGGED_IN &&
-            sessionNodes.hasOtherAddress(seat.frontNodeId))
+            sessionNodes.hasOtherAddress(seat.frontNodeId) && sessionNodes.isInOwnRegion(seat.frontNodeId))
         {
             seat.packets = -RELAYED_UNTIL_REPEAT;
             named.incrementRelease();

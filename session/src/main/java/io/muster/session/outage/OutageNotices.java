@@ -10,6 +10,7 @@ import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
 import io.muster.session.player.Seat;
+import io.muster.session.region.OwnRegion;
 import io.muster.session.world.WorldNodes;
 import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.NanoClock;
@@ -41,10 +42,16 @@ public final class OutageNotices implements Feature
     private final Players players;
     private final PlayerPublisher publisher;
     private final WorldNodes world;
+    private final OwnRegion region;
 
     public OutageNotices(
-        final NanoClock clock, final Players players, final PlayerPublisher publisher, final WorldNodes world)
+        final NanoClock clock,
+        final Players players,
+        final PlayerPublisher publisher,
+        final WorldNodes world,
+        final OwnRegion region)
     {
+        this.region = region;
         this.clock = clock;
         this.players = players;
         this.publisher = publisher;
@@ -89,9 +96,10 @@ public final class OutageNotices implements Feature
     public void sweep(final Player player, final long nowNs)
     {
         final Seat seat = player.seat;
-        final int ofSeat = (suspendedNodes.contains(seat.gameNodeId) ? GAME_NODE_SILENT : 0) |
+        final boolean isSilent = suspendedNodes.contains(seat.gameNodeId) || region.isSilent(seat.gameNodeId);
+        final int ofSeat = (isSilent ? GAME_NODE_SILENT : 0) |
             (nowNs - seat.storeOutagesUntilNs < 0 ? seat.storeOutages : 0);
-        final int present = (seat.isTaken() ? ofSeat : 0) | (world.isAway() ? WORLD_AWAY : 0);
+        final int present = (seat.isTaken() ? ofSeat : 0) | (world.isAway() || region.isCut() ? WORLD_AWAY : 0);
         if (present != seat.toldOutages && player.state().isLoggedIn() &&
             player.schemaVersion >= SINCE_VERSION)
         {

@@ -3,6 +3,7 @@ package io.muster.session.player;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.SessionNodesEncoder;
 import io.muster.codecs.SessionNodesEncoder.NodesEncoder;
+import io.muster.codecs.SessionNodesEncoder.RegionsEncoder;
 import io.muster.codecs.SessionNodesEncoder.WebSocketUrlsEncoder;
 import io.muster.node.link.NodeRegistration.SessionPart;
 import org.agrona.MutableDirectBuffer;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The session nodes that are up, in the message that players receive when they check in. This node comes first. Owned
@@ -28,12 +30,31 @@ public final class SessionNodeList
     private final SessionNodesEncoder message = new SessionNodesEncoder();
     private final List<NodeAddress> nodes = new ArrayList<>();
     /** Nodes that are up, but take no new players. */
-    private final List<NodeAddress> draining = new ArrayList<>();
+    private final List<NodeAddress> hidden = new ArrayList<>();
     private final int ownNodeId;
     private int additions;
+    private byte[] ownRegion = {};
 
-    private record NodeAddress(int nodeId, int tcpPort, int webSocketPort, byte[] host, byte[] webSocketUrl)
+    private static final class NodeAddress
     {
+        private final int nodeId;
+        private final int tcpPort;
+        private final int webSocketPort;
+        private final byte[] host;
+        private final byte[] webSocketUrl;
+        private byte[] region = {};
+        private boolean isDraining;
+        private boolean isSuspended;
+
+        NodeAddress(final int nodeId, final SessionPart address)
+        {
+            this.nodeId = nodeId;
+            tcpPort = address.tcpPort();
+            webSocketPort = address.webSocketPort();
+            host = address.playerHost().getBytes(StandardCharsets.UTF_8);
+            webSocketUrl = address.webSocketUrl().getBytes(StandardCharsets.UTF_8);
+        }
+
         /** Behind a load balancer, all nodes have its URL, or its host and ports. */
         private boolean isSame(final NodeAddress other)
         {
@@ -43,7 +64,9 @@ public final class SessionNodeList
 
         private int encodedLength()
         {
-            final int length = NodesEncoder.sbeBlockLength() + NodesEncoder.hostHeaderLength() + host.length;
+            final int length = NodesEncoder.sbeBlockLength() + NodesEncoder.hostHeaderLength() + host.length +
+                (region.length == 0 ? 0 : RegionsEncoder.sbeBlockLength() + RegionsEncoder.regionHeaderLength()) +
+                region.length;
             return webSocketUrl.length == 0 ? length : length +
                 WebSocketUrlsEncoder.sbeBlockLength() + WebSocketUrlsEncoder.urlHeaderLength() + webSocketUrl.length;
         }
@@ -72,12 +95,9 @@ public final class SessionNodeList
     public void put(final int nodeId, final SessionPart address)
     {
         remove(nodeId);
-        final NodeAddress node = new NodeAddress(nodeId, address.tcpPort(), address.webSocketPort(),
-            address.playerHost().getBytes(StandardCharsets.UTF_8),
-            address.webSocketUrl().getBytes(StandardCharsets.UTF_8));
         if (address.tcpPort() != 0 || address.webSocketPort() != 0)
         {
-            add(node);
+            add(new NodeAddress(nodeId, address));
         }
     }
 
@@ -94,28 +114,70 @@ public final class SessionNodeList
     public void remove(final int nodeId)
     {
         nodes.removeIf((node) -> node.nodeId == nodeId);
-        draining.removeIf((node) -> node.nodeId == nodeId);
+        hidden.removeIf((node) -> node.nodeId == nodeId);
     }
 
     /** Hides a node from players while it is drained, or shows it again; ignores unknown ones. */
     public void setDraining(final int nodeId, final boolean isDraining)
     {
-        final List<NodeAddress> from = isDraining ? nodes : draining;
-        for (int i = from.size() - 1; i >= 0; i--)
+        change(nodeId, (node) -> node.isDraining = isDraining);
+    }
+
+    /** Hides a node from players while its region is cut off, or shows it again; ignores unknown ones. */
+    public void setSuspended(final int nodeId, final boolean isSuspended)
+    {
+        change(nodeId, (node) -> node.isSuspended = isSuspended);
+    }
+
+    /** Sets the region of a node; ignores unknown ones. */
+    public void setRegion(final int nodeId, final String region)
+    {
+        change(nodeId, (node) -> node.region = region.getBytes(StandardCharsets.UTF_8));
+        ownRegion = nodeId == ownNodeId ? region.getBytes(StandardCharsets.UTF_8) : ownRegion;
+    }
+
+    private void change(final int nodeId, final Consumer<NodeAddress> change)
+    {
+        final NodeAddress shown = find(nodes, nodeId);
+        final NodeAddress node = shown == null ? find(hidden, nodeId) : shown;
+        if (node == null)
         {
-            if (from.get(i).nodeId == nodeId)
+            return;
+        }
+        final byte[] regionBefore = node.region;
+        change.accept(node);
+        final boolean isHidden = node.isDraining || node.isSuspended;
+        if (isHidden != (shown == null) || node.region != regionBefore)
+        {
+            remove(nodeId);
+            if (isHidden)
             {
-                final NodeAddress node = from.remove(i);
-                if (isDraining)
-                {
-                    draining.add(node);
-                }
-                else
-                {
-                    add(node);
-                }
+                hidden.add(node);
+            }
+            else
+            {
+                add(node);
             }
         }
+    }
+
+    private static NodeAddress find(final List<NodeAddress> list, final int nodeId)
+    {
+        for (int i = 0; i < list.size(); i++)
+        {
+            if (list.get(i).nodeId == nodeId)
+            {
+                return list.get(i);
+            }
+        }
+        return null;
+    }
+
+    /** True if a node takes players, and has the region of this node. Both may have none. */
+    public boolean isInOwnRegion(final int nodeId)
+    {
+        final NodeAddress node = find(nodes, nodeId);
+        return node != null && Arrays.equals(node.region, ownRegion);
     }
 
     /** True if a node takes players, at another address than this node. */
@@ -135,7 +197,7 @@ public final class SessionNodeList
     int encodedLength()
     {
         int length = MessageHeaderEncoder.ENCODED_LENGTH + SessionNodesEncoder.BLOCK_LENGTH +
-            NodesEncoder.sbeHeaderSize() + WebSocketUrlsEncoder.sbeHeaderSize() + SessionNodesEncoder.RegionsEncoder.sbeHeaderSize();
+            NodesEncoder.sbeHeaderSize() + WebSocketUrlsEncoder.sbeHeaderSize() + RegionsEncoder.sbeHeaderSize();
         for (int i = 0; i < nodes.size(); i++)
         {
             length += nodes.get(i).encodedLength();
@@ -158,7 +220,7 @@ public final class SessionNodeList
                 .putHost(node.host, 0, node.host.length);
         }
         encodeUrls();
-        message.regionsCount(0);
+        encodeRegions();
     }
 
     private void encodeUrls()
@@ -177,5 +239,19 @@ public final class SessionNodeList
                 group.next().nodeId(node.nodeId).putUrl(node.webSocketUrl, 0, node.webSocketUrl.length);
             }
         }
+    }
+
+    private void encodeRegions()
+    {
+        final RegionsEncoder group = message.regionsCount(nodes.size());
+        for (int i = 0; i < nodes.size(); i++)
+        {
+            final NodeAddress node = nodes.get(i);
+            if (node.region.length != 0)
+            {
+                group.next().nodeId(node.nodeId).putRegion(node.region, 0, node.region.length);
+            }
+        }
+        group.resetCountToIndex();
     }
 }

@@ -191,7 +191,7 @@ class RoomWatchesTest
                 .instanceId(Long.parseLong(text.split("=")[0]));
             room.attributesCount(0);
             room.tagsCount(0);
-            group.next().putRoom(room.buffer(), 0, room.putLabel(label, 0, label.length).limit());
+            group.next().putRoom(room.buffer(), 0, room.putLabel(label, 0, label.length).region("").limit());
         }
         fixture.backend.enqueueResult(buffer, found.encodedLength());
         fixture.step();

@@ -1,0 +1,203 @@
+package io.muster.session.region;
+
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.NodeKind;
+import io.muster.codecs.NodeLocatedDecoder;
+import io.muster.codecs.NodeSuspendedDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RegionProbedDecoder;
+import io.muster.codecs.SetRegionEncoder;
+import io.muster.node.link.ClusterRules;
+import io.muster.node.link.MasterLink;
+import io.muster.session.backend.Backend;
+import io.muster.session.backend.CommandPublisher;
+import io.muster.session.feature.Feature;
+import io.muster.session.player.Player;
+import io.muster.session.player.SessionNodeList;
+import org.agrona.collections.IntArrayList;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/**
+ * Reports the region of this node and its neighbours, and notices when the region is cut off.
+ * <p>
+ * The region is <em>cut off</em> while neither the masters nor any game node of another region reply. Silent masters
+ * alone are an election or an outage, through which requests wait. The order of the neighbours changes when they fall
+ * silent, so a command then waits for the masters also on an idle node. Players stay connected and play on, until the
+ * master must have given up their seats. Then their connections close, so that they go to another region.
+ */
+public final class OwnRegion implements Feature
+{
+    /** Further nodes are left out of SetRegion, so that it fits into a command. */
+    private static final int NEXT_MAX = 200;
+
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final SetRegionEncoder setRegion = new SetRegionEncoder();
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MasterLink.COMMAND_BYTES_MAX]);
+    private final IntArrayList replying = new IntArrayList();
+    private final IntArrayList reported = new IntArrayList();
+    private final String name;
+    private final NanoClock clock;
+    private final Backend backend;
+    private final CommandPublisher commands;
+    private final SessionNodeList sessionNodes;
+    private final BiConsumer<Player, RefusalCode> close;
+    private final FarNodes farNodes;
+    private boolean isOn;
+    private boolean isReported;
+    private boolean isBack;
+    private boolean isCut;
+    private long probeNs;
+    private long keptNs = Long.MAX_VALUE;
+
+    /** @param name empty for a node without a region. */
+    public OwnRegion(
+        final String name,
+        final NanoClock clock,
+        final Backend backend,
+        final CommandPublisher commands,
+        final SessionNodeList sessionNodes,
+        final BiConsumer<Player, RefusalCode> close)
+    {
+        this.name = name;
+        this.clock = clock;
+        this.backend = backend;
+        this.commands = commands;
+        this.sessionNodes = sessionNodes;
+        this.close = close;
+        farNodes = new FarNodes(backend, sessionNodes.ownNodeId());
+        probeNs = clock.nanoTime();
+    }
+
+    /** Returns the code for a cut that the client of a player knows. */
+    public static RefusalCode codeFor(final Player player)
+    {
+        return player.schemaVersion >= Capability.REGIONS.level() ?
+            RefusalCode.REGION_CUT : RefusalCode.MASTER_UNAVAILABLE;
+    }
+
+    public void onRules(final ClusterRules rules)
+    {
+        isOn = !name.isEmpty() && rules.has(Capability.REGIONS);
+    }
+
+    /** The region precedes the users of this incarnation, so that their first instances start here. */
+    @Override
+    public void onRegistered()
+    {
+        isReported = false;
+        isBack = false;
+        report();
+    }
+
+    /** A node counts as far until the master names its region. */
+    public void onNodeUp(final int nodeId, final NodeKind kind)
+    {
+        if (kind == NodeKind.GAME && !name.isEmpty())
+        {
+            farNodes.add(nodeId, clock.nanoTime());
+        }
+    }
+
+    public void on(final NodeLocatedDecoder event)
+    {
+        final String region = event.region();
+        keptNs = TimeUnit.MILLISECONDS.toNanos(event.keptMs());
+        if (event.kind() == NodeKind.SESSION)
+        {
+            sessionNodes.setRegion(event.nodeId(), region);
+        }
+        else if (region.equals(name))
+        {
+            farNodes.remove(event.nodeId());
+        }
+        else
+        {
+            reported.clear(); // The master has skipped this node in an earlier report.
+        }
+    }
+
+    /** The master ends the suspension of this node only after all commands from the time of the cut. */
+    public void on(final NodeSuspendedDecoder event)
+    {
+        final boolean isSuspended = event.isSuspended() == BooleanType.TRUE;
+        if (event.nodeId() != sessionNodes.ownNodeId())
+        {
+            sessionNodes.setSuspended(event.nodeId(), isSuspended);
+        }
+        else if (isSuspended)
+        {
+            isBack = true;
+            isReported = false;
+            report();
+        }
+    }
+
+    public void on(final RegionProbedDecoder packet)
+    {
+        farNodes.on(packet, clock.nanoTime());
+    }
+
+    @Override
+    public void onNodeGone(final int nodeId)
+    {
+        farNodes.remove(nodeId);
+    }
+
+    public boolean isCut()
+    {
+        return isCut;
+    }
+
+    /** True for a game node of another region that does not reply. */
+    public boolean isSilent(final int gameNodeId)
+    {
+        return isOn && farNodes.isSilent(gameNodeId, clock.nanoTime());
+    }
+
+    @Override
+    public void sweep(final long nowNs)
+    {
+        if (isOn && nowNs - probeNs >= 0)
+        {
+            probeNs = nowNs + FarNodes.PROBE_INTERVAL_NS;
+            farNodes.probe(nowNs, replying);
+            isReported &= replying.equals(reported);
+            report();
+        }
+        isCut = isOn && farNodes.silentNs(nowNs) >= FarNodes.SILENT_NS && backend.isMasterLate(nowNs);
+    }
+
+    @Override
+    public void sweep(final Player player, final long nowNs)
+    {
+        if (isCut && farNodes.silentNs(nowNs) >= keptNs)
+        {
+            close.accept(player, codeFor(player));
+        }
+    }
+
+    private void report()
+    {
+        if (isOn && !isReported && commands.isRegistered() && commands.hasRoom())
+        {
+            final SetRegionEncoder.NextRegionsEncoder next = setRegion.wrapAndApplyHeader(buffer, 0, header)
+                .isBack(isBack ? BooleanType.TRUE : BooleanType.FALSE)
+                .nextRegionsCount(Math.min(NEXT_MAX, replying.size()));
+            for (int i = 0; i < Math.min(NEXT_MAX, replying.size()); i++)
+            {
+                next.next().nodeId(replying.getInt(i));
+            }
+            commands.send(buffer, setRegion.region(name).limit());
+            reported.clear();
+            reported.addAll(replying);
+            isReported = true;
+            isBack = false;
+        }
+    }
+}
