@@ -5,8 +5,10 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.muster.codecs.StreamIds;
 import org.agrona.collections.Hashing;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -35,14 +37,18 @@ public class NakPacingEndpoint extends ReceiveChannelEndpoint
     private final long mark = ThreadLocalRandom.current().nextLong() & MARK_MASK;
     private final AtomicCounter naks;
     private final NanoClock clock;
+    private final LinkQuality linkQuality;
 
+    /** @param linkQuality measures the stream of the master's events; null if nobody does. */
     NakPacingEndpoint(
+        final LinkQuality linkQuality,
         final UdpChannel channel,
         final DataPacketDispatcher dispatcher,
         final AtomicCounter statusIndicator,
         final MediaDriver.Context context)
     {
         super(channel, dispatcher, statusIndicator, context);
+        this.linkQuality = linkQuality;
         clock = context.nanoClock();
         final CountersManager counters = context.countersManager();
         final int id = counters.findByTypeIdAndRegistrationId(NAKS_TYPE_ID, CountersReader.DEFAULT_REGISTRATION_ID);
@@ -61,6 +67,25 @@ public class NakPacingEndpoint extends ReceiveChannelEndpoint
         super.onSetupMessage(header, buffer, length, source, transportIndex);
         sendRttMeasurement(
             transportIndex, source, header.sessionId(), header.streamId(), marked(clock.nanoTime()), 0, true);
+    }
+
+    @Override
+    public int onDataPacket(
+        final DataHeaderFlyweight header,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final int transportIndex)
+    {
+        if (linkQuality != null && header.streamId() == StreamIds.EVENTS)
+        {
+            final long nowNs = marked(clock.nanoTime());
+            if (linkQuality.takeProbe(nowNs))
+            {
+                sendRttMeasurement(transportIndex, source, header.sessionId(), header.streamId(), nowNs, 0, true);
+            }
+        }
+        return super.onDataPacket(header, buffer, length, source, transportIndex);
     }
 
     @Override
@@ -92,6 +117,10 @@ public class NakPacingEndpoint extends ReceiveChannelEndpoint
         if (header.flags() == 0 && (header.echoTimestampNs() & MARK_MASK) == mark)
         {
             timerOf(header.sessionId(), header.streamId()).onRoundTrip(clock.nanoTime() - header.echoTimestampNs());
+            if (linkQuality != null)
+            {
+                linkQuality.onReply(header.echoTimestampNs(), clock.nanoTime());
+            }
         }
         super.onRttMeasurement(header, buffer, length, source, transportIndex);
     }

@@ -27,6 +27,8 @@ public final class PeerAuthentication implements AutoCloseable
     private static final KeyFile NO_KEYS = new KeyFile(List.of(), Encryption.OFF);
 
     final int mtuBytes;
+    /** Null for a process without a region. */
+    final LinkQuality linkQuality;
 
     private final SecureRandom random = new SecureRandom();
     private final RefusedPeers refusedPeers;
@@ -47,6 +49,7 @@ public final class PeerAuthentication implements AutoCloseable
         final NodeSettings settings, final Counters counters, final Consumer<String> warnings)
     {
         mtuBytes = settings.mtuBytes;
+        linkQuality = settings.region.isEmpty() ? null : new LinkQuality(counters);
         final AtomicCounter step = counters.counter(
             "peer_encryption", "encryption between processes: 0 off, 1 accept, 2 send, 3 require");
         refusedPeers = new RefusedPeers(counters, SystemNanoClock.INSTANCE, warnings);
@@ -64,6 +67,7 @@ public final class PeerAuthentication implements AutoCloseable
     private PeerAuthentication()
     {
         mtuBytes = 0;
+        linkQuality = null;
         refusedPeers = null;
         keyFile = null;
         signature = null;

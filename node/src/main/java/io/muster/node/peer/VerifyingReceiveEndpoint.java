@@ -48,7 +48,7 @@ public class VerifyingReceiveEndpoint extends NakPacingEndpoint
         final AtomicCounter statusIndicator,
         final MediaDriver.Context context)
     {
-        super(channel, dispatcher, statusIndicator, context);
+        super(authentication.linkQuality, channel, dispatcher, statusIndicator, context);
         signature = authentication.signature();
         sealer = new DatagramSealer(authentication);
         opener = new DatagramOpener(authentication, () -> hasDestinationControl() ? "the log" : bindAddressAndPort());
