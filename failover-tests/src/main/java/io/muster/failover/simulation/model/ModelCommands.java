@@ -17,6 +17,7 @@ import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MakeDurableDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.NodeKind;
 import io.muster.codecs.OfferStoreDecoder;
 import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.RefusalCode;
@@ -29,6 +30,7 @@ import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
+import io.muster.codecs.SetRegionDecoder;
 import io.muster.codecs.SuspendNodeDecoder;
 import io.muster.codecs.TravelDecoder;
 import io.muster.codecs.UserAckDecoder;
@@ -109,6 +111,8 @@ final class ModelCommands
                 Optional.ofNullable(from.instances.get(buffer.getLong(at))).ifPresent(nodes::lose);
             case MakeDurableDecoder.TEMPLATE_ID ->
                 Optional.ofNullable(from.instances.get(buffer.getLong(at))).ifPresent((it) -> it.isDurable = true);
+            case SetRegionDecoder.TEMPLATE_ID ->
+                locate(from, new SetRegionDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ReportDrainDecoder.TEMPLATE_ID -> from.drainLeft = buffer.getInt(at);
             case PlaceMatchDecoder.TEMPLATE_ID ->
                 matches.on(new PlaceMatchDecoder().wrapAndApplyHeader(buffer, offset, header));
@@ -127,8 +131,21 @@ final class ModelCommands
         return buffer.getLong(at + Long.BYTES);
     }
 
+    private void locate(final ModelNode from, final SetRegionDecoder command)
+    {
+        from.isSuspended &= from.kind != NodeKind.SESSION || command.isBack() != BooleanType.TRUE;
+        command.nextRegions().forEach(SetRegionDecoder.NextRegionsDecoder::sbeSkip);
+        from.region = command.region();
+        model.foreign.passOver();
+    }
+
     private void enter(final ModelNode from, final UserEnterDecoder command)
     {
+        if (from.isSuspended)
+        {
+            users.refuse(from, command.connectionId(), RefusalCode.REGION_CUT);
+            return;
+        }
         if (model.kicks.refuse(from, command))
         {
             return;

@@ -36,7 +36,7 @@ final class ModelDeadlines
             }
             else
             {
-                node.isSuspended &= node.suspectedMs >= node.lastContactMs;
+                node.isSuspended &= node.suspectedMs >= node.lastContactMs || node.kind == NodeKind.SESSION;
             }
         }
         for (final ModelUser user : new ArrayList<>(model.detached))
@@ -97,7 +97,9 @@ final class ModelDeadlines
 
     private void enforce(final ModelNode node)
     {
-        final boolean isKept = !node.instances.isEmpty() || node.isSuspended && node.suspectedMs < node.lastContactMs;
+        final boolean isKept = !node.instances.isEmpty() || node.isSuspended && node.suspectedMs < node.lastContactMs ||
+            !node.region.isEmpty() && model.nodes.values().stream().noneMatch((it) -> it.isUp &&
+            it.region.equals(node.region) && model.nowMs - it.lastContactMs < model.settings.leaseMs() / 2);
         if (node.isUp && isKept && model.featureLevel >= FeatureLevel.SURVIVAL &&
             model.nowMs - node.lastContactMs < model.settings.leaseMs() + model.settings.reclaimMs())
         {

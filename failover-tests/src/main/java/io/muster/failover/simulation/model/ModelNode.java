@@ -45,6 +45,8 @@ public final class ModelNode
     long incarnation;
     boolean isUp;
     boolean isSuspended;
+    /** From SetRegion, or empty. */
+    String region = "";
     long suspectedMs;
     /** The incarnation whose saved games the node has yet to resume, or 0. */
     long savedIncarnation;
@@ -74,6 +76,7 @@ public final class ModelNode
     void begin(final long newIncarnation, final long nowMs)
     {
         incarnation = newIncarnation;
+        region = "";
         isUp = true;
         isOverflowed = false;
         lastContactMs = nowMs;

@@ -76,12 +76,24 @@ final class ModelRequests
     /** Selects the game node for an instance. @param seats 0 for the default of the game. */
     Placement place(final long type, final int seats)
     {
+        return placeIn("", type, seats);
+    }
+
+    /** Prefers the region of a user. The model knows no order of the other regions. */
+    Placement placeNear(final ModelUser user, final long type, final int seats)
+    {
+        final Placement near = placeIn(user.session.region, type, seats);
+        return near.refusal == RefusalCode.NONE ? near : place(type, seats);
+    }
+
+    private Placement placeIn(final String region, final long type, final int seats)
+    {
         RefusalCode refusal = RefusalCode.GAME_TYPE_UNKNOWN;
         ModelNode best = null;
         for (final ModelNode node : model.nodes.values())
         {
             final ModelNode.GameTypeLimits offer = node.isUp && !node.isDraining() ? node.games.get(type) : null;
-            if (offer != null)
+            if (offer != null && (region.isEmpty() || region.equals(node.region)))
             {
                 final boolean hasSeats = offer.seatsFor(seats) != 0;
                 final boolean hasRoom = hasSeats && node.load() < node.capacity && isResponsive(node) &&

@@ -148,7 +148,7 @@ final class ModelRooms
     /** Returns null after a refusal. */
     private ModelInstance create(final ModelUser user, final RoomKind kind, final int joinBytes)
     {
-        final ModelRequests.Placement placement = requests.place(kind.type, kind.seats);
+        final ModelRequests.Placement placement = requests.placeNear(user, kind.type, kind.seats);
         final boolean isTooFast =
             user.createsUntilMs - model.nowMs > CREATES_AHEAD_MAX * model.settings.createIntervalMs();
         final RefusalCode refusal =

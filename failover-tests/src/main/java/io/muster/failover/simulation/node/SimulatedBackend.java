@@ -67,6 +67,12 @@ final class SimulatedBackend implements Backend
     }
 
     @Override
+    public boolean isMasterLate(final long nowNs)
+    {
+        return !link.isRegistered() || link.isMasterLate(nowNs);
+    }
+
+    @Override
     public long position()
     {
         return link.position();

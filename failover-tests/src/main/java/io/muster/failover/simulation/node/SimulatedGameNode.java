@@ -33,6 +33,7 @@ import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ public final class SimulatedGameNode extends SimulatedNode
     /** The last duty cycles of the processes that were killed. */
     private final Set<Long> killedCycles = new HashSet<>();
     private final List<GameType> types;
-    private final GameSettings settings;
+    private final Map<String, String> values;
     private Counters counters;
     private SimulatedPlayPort packets;
     private GameHost host;
@@ -70,6 +71,7 @@ public final class SimulatedGameNode extends SimulatedNode
     private SaveAgent saves;
     private LongFunction<LoadedVersion> versions;
     private ServiceSet services = ServiceSet.NONE;
+    private GameSettings settings;
     private long cycles;
 
     /** @param capacity number of instances that the master may place here. */
@@ -83,19 +85,28 @@ public final class SimulatedGameNode extends SimulatedNode
         super(nodeId, context, random, new NodeRegistration(
             capacity, "node:" + nodeId, "play:" + nodeId, new NodeRegistration.GamePart(offersOf(types))));
         this.types = List.copyOf(types);
-        settings = new GameSettings(Settings.of(null, Map.of(
+        values = Map.of(
             "game.instancesMax", String.valueOf(capacity),
             "game.inputsMax", "16",
             "game.outputsMax", "16k",
             "game.linger", SentBeforeClosedArrives.OUTPUTS_WAIT_MS + "ms",
             "game.eventRing", "64k",
             "game.controlRing", "256k",
-            "game.packetRing", "256k")));
+            "game.packetRing", "256k");
+        settings = new GameSettings(Settings.of(null, values));
     }
 
     private static List<GameTypeOffer> offersOf(final List<? extends GameType> types)
     {
         return types.stream().map((type) -> new GameTypeOffer(type.name(), type.seatsMin(), type.seatsMax())).toList();
+    }
+
+    @Override
+    public void setRegion(final String region)
+    {
+        final Map<String, String> all = new HashMap<>(values);
+        all.put("node.region", region);
+        settings = new GameSettings(Settings.of(null, all));
     }
 
     @Override

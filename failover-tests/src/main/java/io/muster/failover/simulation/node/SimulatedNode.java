@@ -313,6 +313,11 @@ public abstract class SimulatedNode extends NodeEndpoint
         return isUp() && link.isRegistered();
     }
 
+    /** Sets {@code node.region} before the start. Only session nodes and game nodes use it. */
+    public void setRegion(final String region)
+    {
+    }
+
     @Override
     public String toString()
     {

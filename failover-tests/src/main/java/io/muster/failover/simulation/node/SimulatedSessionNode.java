@@ -14,6 +14,7 @@ import io.muster.session.player.SessionNodeList;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -25,16 +26,17 @@ public final class SimulatedSessionNode extends SimulatedNode
 
     private static final int FIRST_PORT = 40_000;
     private static final byte[] SECRET = "a secret of the simulated nodes.".getBytes(StandardCharsets.US_ASCII);
-    private static final Settings SETTINGS = Settings.of(null, Map.of(
+    private static final Map<String, String> SETTINGS = Map.of(
         "session.keyFile", "none",
         "session.loginMax", "2s",
         "session.enterMax", "2500ms",
         "session.drainSettle", "100ms",
-        "session.connectionsMax", Integer.toString(CONNECTIONS_MAX)));
-    private static final SessionSettings SESSION = new SessionSettings(SETTINGS);
+        "session.connectionsMax", Integer.toString(CONNECTIONS_MAX));
+    private static final SessionSettings SESSION = new SessionSettings(Settings.of(null, SETTINGS));
     private static final ThreadLocal<RefusalCounters> REFUSALS =
         ThreadLocal.withInitial(() -> new RefusalCounters(new Counters()));
 
+    private SessionSettings settings = SESSION;
     private SimulatedConnections players;
     private SimulatedBackend backend;
     private SessionAgent agent;
@@ -47,12 +49,20 @@ public final class SimulatedSessionNode extends SimulatedNode
     }
 
     @Override
+    public void setRegion(final String region)
+    {
+        final Map<String, String> all = new HashMap<>(SETTINGS);
+        all.put("node.region", region);
+        settings = new SessionSettings(Settings.of(null, all));
+    }
+
+    @Override
     void startAgents()
     {
         players = new SimulatedConnections(schedule(), random(), this::wakeUp);
         backend = new SimulatedBackend(this);
         agent = new SessionAgent(
-            SESSION,
+            settings,
             new CycleClock(schedule()::nowNs, this::epochMs),
             players.rings(),
             backend,
