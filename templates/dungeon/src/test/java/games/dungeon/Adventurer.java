@@ -51,7 +51,7 @@ final class Adventurer implements BotScript
         {
             bot.await("the party in town", bot::isWithParty);
             final Role role = Role.values()[(bot.index() + round) % Role.values().length];
-            bot.measure("shrine", () -> bot.call("camp.choose", Map.of("role", role)));
+            bot.measure("shrine", () -> choose(bot, role));
             final long runs = bot.balance("runs");
             final long gold = bot.balance(Camp.GOLD);
             stroll(bot, town);
@@ -62,6 +62,23 @@ final class Adventurer implements BotScript
             town = bot.awaitSeat("town");
             check(bot.balance("runs") == runs + 1 && bot.balance(Camp.GOLD) == gold + loot.gold(),
                 "the store does not have the loot of instance " + dungeon.instanceId() + " exactly once");
+        }
+    }
+
+    /** Choosing a role twice does no harm, so a call with an unknown outcome is repeated. */
+    private static void choose(final Bot bot, final Role role)
+    {
+        while (true)
+        {
+            try
+            {
+                bot.call("camp.choose", Map.of("role", role));
+                return;
+            }
+            catch (final BotRefusal refusal)
+            {
+                check(refusal.code().equals("CALL_TIMED_OUT"), refusal.getMessage());
+            }
         }
     }
 

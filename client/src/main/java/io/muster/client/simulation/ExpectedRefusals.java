@@ -13,7 +13,7 @@ final class ExpectedRefusals
     {
         return switch (code)
         {
-            case NONE, HEARTBEAT_MISSED, NODE_STOPPING, CONNECTIONS_FULL, MASTER_UNAVAILABLE -> true;
+            case NONE, HEARTBEAT_MISSED, NODE_STOPPING, CONNECTIONS_FULL, MASTER_UNAVAILABLE, REGION_CUT -> true;
             default -> false;
         };
     }
@@ -23,7 +23,7 @@ final class ExpectedRefusals
         return isAboutOneInstance(code) || switch (code)
         {
             case GAME_NODES_FULL, INSTANCES_FULL, GAME_TYPE_UNKNOWN, INSTANCE_NOT_STARTED, RATE_LIMITED,
-                OVERLOADED -> true;
+                OVERLOADED, REGION_CUT -> true;
             default -> false;
         };
     }

@@ -11,6 +11,7 @@ import io.muster.failover.fault.disk.FailingDisk;
 import io.muster.failover.fault.disk.FullDisk;
 import io.muster.failover.fault.disk.PowerCut;
 import io.muster.failover.fault.dungeon.DungeonRounds;
+import io.muster.failover.fault.dungeon.RegionCut;
 import io.muster.failover.fault.edge.ChangedAddress;
 import io.muster.failover.fault.edge.Ipv6Network;
 import io.muster.failover.fault.edge.ProxyRestart;
@@ -127,6 +128,7 @@ final class FaultCatalog
         new SinkOutage(),
         new ServiceKills(),
         new DungeonRounds(),
+        new RegionCut(),
         RollNodes.uninterrupted(),
         RollNodes.withLostConsole(),
         new DeployUnderPlay(),

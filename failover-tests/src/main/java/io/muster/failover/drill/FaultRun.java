@@ -319,6 +319,10 @@ final class FaultRun
         {
             slowdown.violation().ifPresent(violations::add);
         }
+        if (fault.inputWaitMsMax() != 0)
+        {
+            checkInputWait();
+        }
         final long[] gaps = gapsOfInjections(players.controlGapsMs());
         final long[] playGaps = gapsOfInjections(players.playGapsMs());
         return new DrillResult(
@@ -335,6 +339,19 @@ final class FaultRun
             slowdown,
             details,
             violations.isEmpty() ? PlayerSimulationResult.OK : String.join("; ", violations));
+    }
+
+    private void checkInputWait()
+    {
+        final long waitMs = TimeUnit.MICROSECONDS.toMillis(players.inputLatency(FaultPhase.DURING).maxUs());
+        final long inputs = players.inputLatency(FaultPhase.DURING).inputs();
+        details.put("inputWaitMaxMs", waitMs);
+        progress.print("the longest wait among " + inputs + " inputs was " + waitMs + " ms");
+        if (inputs == 0 || waitMs > fault.inputWaitMsMax())
+        {
+            violations.add(inputs == 0 ? "void: no input was measured" :
+                "an input waited for " + waitMs + " ms, more than " + fault.inputWaitMsMax());
+        }
     }
 
     /**

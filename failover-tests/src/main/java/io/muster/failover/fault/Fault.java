@@ -117,6 +117,12 @@ public interface Fault
         return isUnnoticeable();
     }
 
+    /** The longest time that an input may wait for its acknowledgement in the phase DURING; 0 for any time. */
+    default long inputWaitMsMax()
+    {
+        return 0;
+    }
+
     /** True if nodes may stop or be declared down. A fault that players must not notice rarely allows it. */
     default boolean mayStopNodes()
     {

@@ -67,6 +67,12 @@ class DrillIT
     }
 
     @Test
+    void shouldPlayOnInARegionThatIsCutOff() throws Exception
+    {
+        assertNothingIsLost(runWithin(2 * END_S, "region-cut", "--fault", "region-cut"));
+    }
+
+    @Test
     void shouldLoseNothingWhenTheLeaderIsSuspended() throws Exception
     {
         assertNothingIsLost(drill("leader-pause"));

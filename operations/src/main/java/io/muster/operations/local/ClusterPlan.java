@@ -63,6 +63,8 @@ public final class ClusterPlan
     private final List<NodeSpec> nodes = new ArrayList<>();
     private final Map<ProcessKind, Map<String, String>> settings = new EnumMap<>(ProcessKind.class);
     private boolean isCapturing;
+    private boolean isEncrypting;
+    private List<String> regions = List.of();
     private List<String> frontFlags = List.of();
 
     /**
@@ -204,6 +206,31 @@ public final class ClusterPlan
     {
         isCapturing = true;
         return this;
+    }
+
+    /** Requires encryption in the key file of a new cluster. */
+    public ClusterPlan encrypting()
+    {
+        isEncrypting = true;
+        return this;
+    }
+
+    boolean isEncrypting()
+    {
+        return isEncrypting;
+    }
+
+    /** Puts each session node and the game node with the same number into a region: the first pair, the second pair. */
+    public ClusterPlan inRegions(final String... names)
+    {
+        regions = List.of(names);
+        return this;
+    }
+
+    /** Returns the region of a node, or an empty text. */
+    String regionOf(final NodeSpec spec)
+    {
+        return FrontProcess.runs(spec.kind()) && spec.number() <= regions.size() ? regions.get(spec.number() - 1) : "";
     }
 
     /** Adds the fourth and the fifth master. They take the ports of four further nodes. */

@@ -61,7 +61,7 @@ final class NodeConfigWriter
         try
         {
             Files.createDirectories(plan.logs());
-            writeShared(false);
+            writeShared(plan.isEncrypting());
             writeSecret(plan.hostTokenFile());
             for (final NodeSpec spec : plan.nodes())
             {
@@ -243,6 +243,10 @@ final class NodeConfigWriter
         lines.put("node.id", String.valueOf(spec.nodeId()));
         lines.put("node.eventPort", String.valueOf(spec.eventPort()));
         lines.put("node.playPort", String.valueOf(spec.playPort()));
+        if (!plan.regionOf(spec).isEmpty())
+        {
+            lines.put("node.region", quoted(plan.regionOf(spec)));
+        }
         if (plan.isCapturing())
         {
             lines.put("capture.dir", quoted(plan.data().resolve(spec.name()).toString()));

@@ -30,7 +30,7 @@ final class ScriptedBot implements Bot
     private static final int PARTY_MAX = 16;
     private static final int ATTEMPTS_MAX = 12;
     private static final long RETRY_MS = 1_000;
-    private static final long RETRY_OVERLOADED_MS = 5_000;
+    private static final long RETRY_LONG_MS = 5_000;
 
     private final BotLink link;
     private final ScriptThread thread;
@@ -193,7 +193,8 @@ final class ScriptedBot implements Bot
                 {
                     throw refusal;
                 }
-                thread.sleep(RefusalClass.OVERLOAD.has(code) ? RETRY_OVERLOADED_MS : RETRY_MS);
+                thread.sleep(RefusalClass.OVERLOAD.has(code) || code == RefusalCode.REGION_CUT ?
+                    RETRY_LONG_MS : RETRY_MS);
             }
         }
     }

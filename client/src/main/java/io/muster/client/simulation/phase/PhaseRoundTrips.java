@@ -51,6 +51,7 @@ public final class PhaseRoundTrips
         return new InputLatency(
             histogram.getTotalCount(),
             TimeUnit.NANOSECONDS.toMicros(histogram.getValueAtPercentile(50)),
-            TimeUnit.NANOSECONDS.toMicros(histogram.getValueAtPercentile(99)));
+            TimeUnit.NANOSECONDS.toMicros(histogram.getValueAtPercentile(99)),
+            TimeUnit.NANOSECONDS.toMicros(histogram.getMaxValue()));
     }
 }

@@ -59,13 +59,24 @@ public final class NetworkEmulator implements AutoCloseable
         send("set " + conditions);
     }
 
+    /**
+     * Limits the conditions to the link between one far node and all others. The players of this process are beside
+     * the far node.
+     *
+     * @param playerPort the port for players at the other side of the link.
+     */
+    public void separate(final String farAddress, final int playerPort)
+    {
+        send("far " + farAddress + " " + playerPort);
+    }
+
     /** Restores perfect conditions. */
     public void clear()
     {
         send("clear");
     }
 
-    /** Counts of packets so far: carried, lost, duplicated, delayed, late. */
+    /** Counts of packets so far: carried, lost, duplicated, delayed, late, too long. */
     public long[] counts()
     {
         send("count");

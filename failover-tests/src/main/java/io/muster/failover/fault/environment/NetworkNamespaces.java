@@ -62,6 +62,7 @@ public final class NetworkNamespaces implements AutoCloseable
         {
             add("session-" + i, address(ProcessKind.SESSION, i));
             add("game-" + i, address(ProcessKind.GAME, i));
+            add("match-" + i, address(ProcessKind.MATCH, i));
             add("world-" + i, address(ProcessKind.WORLD, i));
         }
         emulator = isEmulated ? new NetworkEmulator(addresses) : null;

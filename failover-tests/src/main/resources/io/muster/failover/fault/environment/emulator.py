@@ -2,8 +2,10 @@
 
 usage: emulator.py SEED HERE NAME=ADDRESS...     HERE: the address in the namespace in which this runs
 Reads lines: `set loss=0.02 duplicate=0.01 delay=2 jitter=3 late=0.01` (probabilities; milliseconds), `clear`, and
-`count`, whose reply is one line of numbers: carried lost duplicated delayed late.
-Only packets between nodes are affected, not those from or to HERE.
+`count`, whose reply is one line of numbers: carried lost duplicated delayed late long.
+Only packets between nodes are affected, not those from or to HERE. With `mtu=1450` longer datagrams are lost.
+After `far ADDRESS PORT` only the link to that node is affected. HERE is beside that node, but only for its connections
+to the PORT of another node.
 """
 import ctypes
 import fcntl
@@ -42,7 +44,8 @@ class Switch:
     def __init__(self, seed, here, nodes):
         self.random = random.Random(seed)
         self.settings = {}
-        self.counts = dict.fromkeys(("carried", "lost", "duplicated", "delayed", "late"), 0)
+        self.counts = dict.fromkeys(("carried", "lost", "duplicated", "delayed", "late", "long"), 0)
+        self.far, self.player_port = None, None
         self.waiting, self.order = [], 0
         self.here = socket.inet_aton(here)
         self.devices = {self.here: open_device(here)}
@@ -57,6 +60,8 @@ class Switch:
         words = line.split()
         if words[0] == "count":
             print(*self.counts.values(), flush=True)
+        elif words[0] == "far":
+            self.far, self.player_port = socket.inet_aton(words[1]), struct.pack("!H", int(words[2]))
         else:
             self.settings = {name: float(value) for name, value in (word.split("=") for word in words[1:])}
 
@@ -66,14 +71,23 @@ class Switch:
     def count(self, name):
         self.counts[name] += 1
 
+    def is_affected(self, packet):
+        ends = (packet[12:16], packet[16:20])
+        if self.here in ends:
+            return self.player_port in (packet[20:22], packet[22:24])
+        return self.far is None or self.far in ends
+
     def carry(self, packet):
         to = self.devices.get(packet[16:20])
         if to is None or packet[0] >> 4 != 4:
             return
-        if not self.settings or self.here in (packet[12:16], packet[16:20]):
+        if not self.settings or not self.is_affected(packet):
             put(to, packet)
             return
         self.count("carried")
+        if packet[9] == socket.IPPROTO_UDP and len(packet) > self.settings.get("mtu", MTU):
+            self.count("long")
+            return
         if self.happens("loss"):
             self.count("lost")
             return
