@@ -33,8 +33,10 @@ public final class EchoNode implements Node
     @Override
     public String start(final ErrorHandler onFailure)
     {
+        final PeerAuthentication peers =
+            resources.add(new PeerAuthentication(settings.node, counters, System.err::println));
         final Replica replica = resources.add(new Replica(
-            settings, PeerAuthentication.DISABLED, AeronLauncher.fatalErrorFilter(onFailure), onFailure));
+            settings, peers, AeronLauncher.fatalErrorFilter(onFailure), onFailure));
         final EchoHandover handover = new EchoHandover(settings.member(), replica.elections().nominationDelay());
         final EchoService service = new EchoService(
             counters.counter("is_leader", "1 while this member leads"),

@@ -23,7 +23,7 @@ import java.nio.file.Path;
 /** The settings of one replica. They are read and checked once, at startup. */
 public final class MasterSettings
 {
-    final NodeSettings node;
+    public final NodeSettings node;
     final MasterMembers members;
     final Member member;
     final Path dir;

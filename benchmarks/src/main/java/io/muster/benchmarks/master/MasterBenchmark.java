@@ -13,6 +13,7 @@ import io.muster.benchmarks.redis.RedisServer;
 import io.muster.master.MasterNode;
 import io.muster.node.ProgressDeadline;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.NodeSettings;
 import org.HdrHistogram.Histogram;
 
 import java.util.HashMap;
@@ -41,7 +42,8 @@ final class MasterBenchmark
     {
         this.settings = settings;
         result = new MasterBenchmarkResult(settings);
-        network = Map.of("node.mtu", Integer.toString(settings.mtuBytes()), "node.idleMax", "100us");
+        network = new HashMap<>(Map.of("node.mtu", Integer.toString(settings.mtuBytes()), "node.idleMax", "100us"));
+        network.compute(NodeSettings.CLUSTER_KEY_FILE, (name, none) -> settings.replicaSettings().get(name));
         replicaSettings = new HashMap<>();
         replicaSettings.put("node.mtu", Integer.toString(settings.mtuBytes()));
         // The benchmark saturates the machine, which may delay a leader's heartbeats.

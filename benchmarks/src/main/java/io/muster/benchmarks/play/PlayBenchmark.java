@@ -52,7 +52,7 @@ final class PlayBenchmark
                 progress.printLine("Starting " + server + " for " + players + " players ...");
                 switch (server)
                 {
-                    case MUSTER, STANDBY, TYPED -> runMuster(server, null);
+                    case MUSTER, STANDBY, TYPED, ENCRYPTED -> runMuster(server, null);
                     case FRONT -> runMuster(server, tls);
                     case COLYSEUS -> runColyseus(colyseus, null);
                     case COLYSEUS_TLS -> runColyseus(colyseus, tls);
@@ -81,6 +81,10 @@ final class PlayBenchmark
             .with(ProcessKind.GAME, "game.standbys", String.valueOf(hasStandbys))
             .with(ProcessKind.SESSION, LATE_MAX, "0ms")
             .with(ProcessKind.SESSION, "session.datagrams", String.valueOf(options.hasDatagrams()));
+        if (server == PlayServer.ENCRYPTED)
+        {
+            plan.encrypting();
+        }
         settingsOf(tlsOrNull).forEach((name, value) -> plan.with(ProcessKind.SESSION, name, '"' + value + '"'));
         try (LocalCluster cluster = new LocalCluster(isFront ? plan.withFronts().optimizingFronts() : plan, true);
             MusterArenaClient client = newClient(cluster, server, tlsOrNull))

@@ -55,6 +55,7 @@ public final class PlayCommand implements MusterCommand
         split = ",",
         defaultValue = "muster,colyseus,floor",
         description = "the servers that run, in this order; standby is muster with a standby for each instance, " +
+            "encrypted is muster with encryption between its nodes, " +
             "typed is muster with the typed arena, front has two front nodes, and serve is one process. " +
             "endless is serve with the work of Colyseus: no end of a round, and no events. " +
             "loop is a bare server that wakes only for ticks; checked, numbered, kept, captured, selected and " +

@@ -3,13 +3,13 @@ package io.muster.benchmarks.play;
 import java.util.Locale;
 
 /**
- * The servers that are compared. STANDBY is Muster with a standby for each instance, TYPED with the typed arena, and
- * SERVE in one process. ENDLESS is SERVE with the {@link EndlessArena}.
- * Those from LOOP on are a {@link LoopServer}, and each adds one duty to the one before it.
+ * The servers that are compared. STANDBY is Muster with a standby for each instance, TYPED with the typed arena,
+ * ENCRYPTED with encryption between its nodes, and SERVE in one process. ENDLESS is SERVE with the
+ * {@link EndlessArena}. Those from LOOP on are a {@link LoopServer}, and each adds one duty to the one before it.
  */
 enum PlayServer
 {
-    MUSTER, STANDBY, TYPED, FRONT, SERVE, ENDLESS, COLYSEUS, COLYSEUS_TLS, FLOOR,
+    MUSTER, STANDBY, TYPED, ENCRYPTED, FRONT, SERVE, ENDLESS, COLYSEUS, COLYSEUS_TLS, FLOOR,
     LOOP, CHECKED, NUMBERED, KEPT, CAPTURED, SELECTED, HANDED;
 
     /** True if this loop does what another loop has added. */
