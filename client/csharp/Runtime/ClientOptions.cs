@@ -38,6 +38,9 @@ namespace Muster
         /// <summary>False keeps play on the connection, also where the session node offers UDP.</summary>
         public bool Datagrams { get; set; } = true;
 
+        /// <summary>The region that the player prefers to the nearest one, as long as it replies.</summary>
+        public string Region { get; set; } = "";
+
         /// <summary>
         /// Begins each connection, in place of the sockets of .NET. If <see cref="Datagrams"/> is also false, the
         /// client needs no thread. Heartbeats are then sent only by <see cref="MusterClient.Poll"/>.

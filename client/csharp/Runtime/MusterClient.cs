@@ -108,6 +108,13 @@ namespace Muster
         /// <summary>The round trip of the last heartbeat.</summary>
         public double RoundTripMs => _session.Connection.RoundTripMs;
 
+        /// <summary>The region of the present session node; empty if it has none.</summary>
+        public string Region => _session.Connection.Region;
+
+        /// <summary>The round trip to each region that has replied, in milliseconds.</summary>
+        public IReadOnlyDictionary<string, int> Latencies =>
+            new Dictionary<string, int>(_session.Connection.Regions.Latencies(Region, RoundTripMs));
+
         /// <summary>The way on which play travels now. It changes by itself, and loses nothing then.</summary>
         public TransportKind Transport => _session.Connection.Kind;
 

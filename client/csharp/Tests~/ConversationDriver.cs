@@ -9,7 +9,7 @@ namespace Muster.Driver
     internal static class ConversationDriver
     {
         private const int StartMs = 1_000_000;
-        private const string Features = "nearer banReason stateAfterGap";
+        private const string Features = "nearer nearest banReason stateAfterGap";
 
         private static readonly List<ScriptedTransport> Sockets = new();
 

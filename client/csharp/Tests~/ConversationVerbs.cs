@@ -17,6 +17,7 @@ namespace Muster.Driver
         private readonly Dictionary<string, string> _items = new();
         private readonly Dictionary<string, Action<string>> _verbs = new();
         private Auth _storedAuth = Auth.Stored();
+        private string _pinned = "";
         private Room<object> _room = null!;
         private RoomWatch _watch = null!;
 
@@ -46,6 +47,25 @@ namespace Muster.Driver
             };
             _verbs["unwatch"] = _ => _watch.Dispose();
             _verbs["ticket"] = queue => _ = Client.Tickets.MatchAsync(Arena, new TicketOptions(), queue);
+            _verbs["ticketWith"] = arguments =>
+            {
+                string[] words = arguments.Split(' ');
+                var own = new TicketOptions { Texts = { ["pad"] = new string('x', NumberOf(words[0])) } };
+                if (words[1] != "none")
+                {
+                    own.Latencies[words[1]] = 5;
+                }
+                _ = Client.Tickets.MatchAsync(Arena, own, "duel");
+            };
+            _verbs["pin"] = region => _pinned = region;
+            _verbs["locate"] = _ => See("locate", Client.Region, Client.Latencies.Select(it => $"{it.Key}:{it.Value}"));
+            Read("browse", async region =>
+            {
+                var filter = new RoomFilter { Region = region };
+                Task<IReadOnlyList<RoomListing>> found = Client.Rooms.FindAsync(Arena, filter);
+                Client.Rooms.Watch(Arena, filter).Changed += rooms => See("browse ok", rooms.Select(it => it.Region));
+                return (await found).Select(it => it.Region);
+            });
             _verbs["cancel"] = _ => Client.Tickets.Cancel();
             _verbs["accept"] = _ => Client.Tickets.Answer(true);
             _verbs["party"] = _ => Client.Party.Changed += party =>
@@ -97,6 +117,7 @@ namespace Muster.Driver
             {
                 Storage = this,
                 Datagrams = false,
+                Region = _pinned,
                 OpenTransport = url => new ConversationDriver.ScriptedTransport(url),
             });
             Client.StateChanged += (state, cause) => See("connection", state switch

@@ -5,7 +5,7 @@ const GAME := "arena"
 const FRAME_MS := 10
 const FEATURES := """nearer banReason stateAfterGap visitor account restart logout outages join joinOrCreate enter leave
 input find watch unwatch ticket cancel accept party share announce config read write balances service notices friends
-guild deposit chat say"""
+guild deposit chat say nearest pin locate browse ticketWith"""
 
 var _lines := []
 var _sockets: Array[ScriptedSocket] = []
@@ -92,6 +92,17 @@ func _act(verb: String, a: String) -> void:
 			_show(_watch.ended, "watch refused", "code")
 		"unwatch": _watch.close()
 		"ticket": _client.tickets.find_match(GAME, [a])
+		"ticketWith":
+			var latencies := {} if a.ends_with(" none") else {a.get_slice(" ", 1): 5}
+			var attributes := {pad = "x".repeat(int(a.get_slice(" ", 0)))}
+			_client.tickets.find_match(GAME, ["duel"], {attributes = attributes, latencies = latencies})
+		"pin": _client.pinned_region = a
+		"locate":
+			_see(verb, [_client.region, JSON.stringify(_client.latencies, "", false).remove_chars('{"}').split(",")])
+		"browse":
+			_watch = _client.rooms.watch(GAME, {region = a})
+			_show(_watch.changed, "browse ok", "region")
+			_report(verb, await _client.rooms.find(GAME, {region = a}), "region")
 		"cancel": _client.tickets.cancel()
 		"accept": _client.tickets.answer(true)
 		"party": _show(_client.party.changed, verb, "members.name")

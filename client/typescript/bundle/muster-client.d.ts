@@ -1397,10 +1397,6 @@ export declare class Chat {
 	/** Reports a message to the moderators, and returns the id of the report. */
 	report({ channelId, number }: ChatMessage, reason: string): Promise<string>;
 }
-export interface SessionNode {
-	nodeId: number;
-	url: string;
-}
 /** The types of a game, as `muster generate` writes them. */
 export interface TypedGame<S, I, E> {
 	readonly name: string;
@@ -1529,6 +1525,8 @@ export interface ListOptions extends RoomFilter {
 	includesFull?: boolean;
 	/** 1 to 100. */
 	roomsMax?: number;
+	/** Only the rooms of this region, such as `client.region`. */
+	region?: string;
 }
 export interface ListedRoom {
 	id: string;
@@ -1542,6 +1540,8 @@ export interface ListedRoom {
 	tags: string[];
 	label: string;
 	labelBytes: Uint8Array;
+	/** Absent in a cluster without regions. */
+	region?: string;
 }
 /** A list that the session node keeps up to date. It outlives connections. */
 export declare class RoomWatch extends Emitter<{
@@ -1783,7 +1783,7 @@ export declare class Leaderboards {
 /** What the rules of a queue, and the game, know of the player. */
 export interface TicketAttributes {
 	attributes?: Record<string, number | string | string[] | Record<string, number>>;
-	/** Milliseconds to each region. */
+	/** Milliseconds to each region; by default those that the client has measured. */
 	latencies?: Record<string, number>;
 	/** The users that the player must not meet. */
 	blocked?: string[];
@@ -1907,6 +1907,10 @@ export declare class Services {
 	 */
 	watchNotices<N>(listener: (notice: Notice<N>) => void): () => void;
 }
+export interface SessionNode {
+	nodeId: number;
+	url: string;
+}
 export type ConnectionState = "online" | "reconnecting" | "closed";
 export interface Outdated {
 	game: string;
@@ -1927,6 +1931,8 @@ export interface ConnectOptions {
 	games?: Game<unknown, unknown, unknown>[];
 	/** False keeps play on the WebSocket, also where the node and the browser have WebTransport. */
 	datagrams?: boolean;
+	/** The region that the player prefers to the nearest one, as long as it replies. */
+	region?: string;
 	/** For Node.js before version 22, which has none of its own. */
 	WebSocket?: typeof WebSocket;
 }
@@ -2000,6 +2006,10 @@ export declare class Client extends Entries {
 	get sessionNodes(): readonly SessionNode[];
 	/** The round trip of the last heartbeat. */
 	get roundTripMs(): number;
+	/** The region of the present session node; empty if it has none. */
+	get region(): string;
+	/** The round trip to each region that has replied, in milliseconds. */
+	get latencies(): Record<string, number>;
 	/** The way on which play travels now. It changes by itself, and loses nothing then. */
 	get transport(): "websocket" | "webtransport";
 	/** The recent loss of datagrams in the worse direction, from 0 to 1; 0 without datagrams. */

@@ -85,13 +85,13 @@ export class Player {
         this.#listener = listener;
         this.#login = new PlainLogin(who, deviceSecret);
         this.accountId = BigInt(this.#login.accountId ?? 0);
-        this.#sockets = new Sockets({
-            onFrame: (frame, apply) => this.#callbacks.after(() => this.#onFrame(frame, apply)),
-            onTlsMismatch: sentence => session.end('TLS_MISMATCH', sentence)
-        });
+        const onFrame = (frame: Uint8Array, apply: () => void): void =>
+            this.#callbacks.after(() => this.#onFrame(frame, apply));
+        this.#sockets = new Sockets({ onFrame, onTlsMismatch: sentence => session.end('TLS_MISMATCH', sentence) });
         const session = this.#session = new Session([String(url)], this.#sockets.Socket, this.#login, PAGE_ID_MAX);
         session.isReturn = true;
         session.connection.takesDatagrams = false;
+        session.connection.replay = onFrame;
         (Object.keys(LAYOUTS) as Name[]).forEach(name => session.on(name, (it: Message) => this.#onAccepted(it)));
         session.on('seat', seat => this.#onSeat(seat));
         session.on('userGone', () => this.#onUserGone());

@@ -73,12 +73,13 @@ export class Rooms {
     }
 
     #queryOf(gameType: string, filter: ListOptions): Values<'WatchRooms'> {
-        const { includesFull, roomsMax = 100 } = filter;
+        const { includesFull, region = '', roomsMax = 100 } = filter;
         if (!(roomsMax >= 1 && roomsMax <= 100)) {
             throw new RangeError(`roomsMax is 1 to 100, not ${roomsMax}`);
         }
         const conditions = conditionsOf(filter)?.map(it => ({ ...it, field: keywordOf(it.field ?? '') }));
-        return this.#channel.check('WatchRooms', { gameType, roomsMax, includesFull: flag(includesFull), conditions });
+        return this.#channel.check(
+            'WatchRooms', { gameType, roomsMax, includesFull: flag(includesFull), conditions, region });
     }
 
     /** The attributes come from the schema, because the SDK rounds integers above 2^53. */

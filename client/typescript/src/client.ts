@@ -2,7 +2,6 @@ import { Account, Profiles } from './account.js';
 import { prepareStorage } from './browser-storage.js';
 import { Chat } from './chat.js';
 import type { Message, Reply, Values } from './codec.js';
-import type { SessionNode } from './connection.js';
 import { Emitter } from './emitter.js';
 import { Entries, targetOf, travelOf, type AskForSeat, type JoinOptions, type JoinTarget } from './entries.js';
 import { Friends } from './friends.js';
@@ -16,6 +15,7 @@ import { Room, type Closing, type Game } from './room.js';
 import { RoomList } from './room-lists.js';
 import { Services } from './services.js';
 import { Session, type ConnectionState } from './session.js';
+import type { SessionNode } from './session-node.js';
 import { Store } from './store.js';
 import { encodeAttributes, Tickets, type TicketAttributes, type TicketStatus } from './tickets.js';
 import { nameOf, Versions, type Outdated } from './versions.js';
@@ -34,6 +34,9 @@ export interface ConnectOptions {
 
     /** False keeps play on the WebSocket, also where the node and the browser have WebTransport. */
     datagrams?: boolean;
+
+    /** The region that the player prefers to the nearest one, as long as it replies. */
+    region?: string;
 
     /** For Node.js before version 22, which has none of its own. */
     WebSocket?: typeof WebSocket;
@@ -82,6 +85,7 @@ export async function connect(urls: string | string[], options: ConnectOptions):
     }
     const session = open(urls, options, new Login(auth, storage, storageKey));
     session.connection.takesDatagrams = options.datagrams ?? true;
+    session.connection.regions.pinned = options.region;
     const client = new Client(session, options.games ?? []);
     await session.welcomed.promise;
     return client;
@@ -193,6 +197,16 @@ export class Client extends Entries {
     /** The round trip of the last heartbeat. */
     get roundTripMs(): number {
         return this.#session.connection.roundTripMs;
+    }
+
+    /** The region of the present session node; empty if it has none. */
+    get region(): string {
+        return this.#session.connection.region;
+    }
+
+    /** The round trip to each region that has replied, in milliseconds. */
+    get latencies(): Record<string, number> {
+        return Object.fromEntries(this.#session.connection.latencies);
     }
 
     /** The way on which play travels now. It changes by itself, and loses nothing then. */

@@ -2,6 +2,8 @@
 
 import { decode, encode, type Message, type Name, type Values } from './codec.js';
 import type { Code } from './refusal.js';
+import { Regions } from './regions.js';
+import { drop, type LocatedNode, type SessionNode } from './session-node.js';
 import { WebTransportLink } from './web-transport.js';
 
 const WELCOME_MS = 10_000;
@@ -20,17 +22,18 @@ const NEARER_MS = 2_000;
 /** The messages that concern the connection itself, and so never travel in datagrams. */
 const UNNUMBERED = /^(PlayerHeartbeat|SessionHeartbeat|Closing)$/;
 
-export interface SessionNode {
-    nodeId: number;
-    url: string;
-}
-
 export interface ConnectionListener {
     onOpen(): void;
 
     /** Returns the Resume for a second connection. */
     resumeFrame(): Promise<Uint8Array>;
     onMessage(message: Message): void;
+
+    /** Takes only the key of a Welcome that is held back. */
+    onKey(welcome: Message<'Welcome'>): void;
+
+    /** False while the player has a seat, or logs out. */
+    mayChangeRegion(): boolean;
 
     /** The listener calls `reconnect` or `close`. */
     onLoss(code: Code, sentence: string): void;
@@ -42,10 +45,14 @@ export class Connection {
 
     /** The attempts in a row that have not reached a Welcome. */
     failures = 0;
-    nodes: SessionNode[];
+    nodes: LocatedNode[];
     roundTripMs = 0;
     takesDatagrams = true;
     datagrams?: WebTransportLink;
+    readonly regions: Regions;
+
+    /** Runs the handling of a frame that was held back. The client in plain JavaScript must see that frame again. */
+    replay = (_frame: Uint8Array, apply: () => void): void => apply();
 
     readonly #listener: ConnectionListener;
     readonly #Socket: typeof WebSocket;
@@ -54,6 +61,11 @@ export class Connection {
     #url: string;
     #socket?: WebSocket;
     #wasOpened = false;
+    /** The sender of the list on this connection. An address of the application has no id. */
+    #senderId?: number;
+    /** The first Welcome and the frames behind it, while they wait for the choice of a region. */
+    #held: Uint8Array[] = [];
+    #isRegionChosen = false;
     /** The connection to the node that runs the player's instance, until its Welcome. */
     #nearer?: { socket: WebSocket, giveUp: () => void, timer?: ReturnType<typeof setTimeout>, isResumed?: boolean };
     /** True if a Resume without a Welcome may be the reason for USER_MOVED. */
@@ -75,6 +87,29 @@ export class Connection {
         this.#url = this.nodes[Math.floor(Math.random() * urls.length)].url;
         this.#Socket = Socket;
         this.#listener = listener;
+        this.regions = new Regions(Socket, () => {
+            if (this.isAttached && listener.mayChangeRegion()) {
+                this.#approach(this.regions.nearerThan(this.region));
+            }
+            queueMicrotask(() => this.#chooseRegion());
+        });
+    }
+
+    get region(): string {
+        const nodeId = this.#senderId;
+        return this.nodes.find(it => nodeId ? it.nodeId === nodeId : it.url === this.#url)?.region ?? '';
+    }
+
+    /** Nearest first. The round trip of this connection stands in for a region without a measurement. */
+    get latencies(): [string, number][] {
+        const all = new Map([[this.region, Math.round(this.roundTripMs)], ...this.regions.latencies]);
+        return [...all].filter(([region]) => region).sort((a, b) => a[1] - b[1]);
+    }
+
+    /** A player that has pinned a region is matched only there. */
+    get ticketLatencies(): [string, number][] {
+        const { region: present, regions: { pinned } } = this;
+        return this.latencies.filter(([region]) => !pinned || present !== pinned || region === pinned);
     }
 
     /** The epoch time of the session node, by the recent heartbeat with the shortest round trip. */
@@ -87,6 +122,14 @@ export class Connection {
         this.#socket = Object.assign(new this.#Socket(this.#url), { binaryType: 'arraybuffer' });
         this.#listen(this.#socket, false);
         this.#expectMessage(WELCOME_MS);
+    }
+
+    poll(): void {
+        this.regions.poll();
+        while (this.#isRegionChosen && this.#held.length > 0) {
+            this.#release();
+        }
+        this.#chooseRegion();
     }
 
     /** Sends a message of the login, which does not wait for Welcome. */
@@ -123,13 +166,16 @@ export class Connection {
      * Every third attempt goes to an address of the application.
      */
     reconnect(code: Code): void {
+        const isFailure = code !== 'NONE' || !this.isAttached;
+        if (isFailure) {
+            this.regions.onFailure(this.region, code === 'REGION_CUT');
+        }
         const others = (this.failures % 3 === 2 ? this.#given : this.nodes).filter(({ url }) => url !== this.#url);
-        const next = others.find(({ nodeId }) => nodeId === this.#move?.nodeId) ??
-            others[Math.floor(Math.random() * others.length)];
+        const next = others.find(({ nodeId }) => nodeId === this.#move?.nodeId) ?? this.regions.nearestOf(others);
         const longestMs = this.isAttached ? code === 'NODE_STOPPING' ? STOP_SPREAD_MS : RETRY_MIN_MS :
             Math.min(RETRY_MAX_MS, RETRY_MIN_MS * 2 ** this.failures++);
         const pauseMs = this.#move?.delayMs ?? longestMs * (this.isAttached ? Math.random() : (1 + Math.random()) / 2);
-        this.#url = next && (code !== 'NONE' || !this.isAttached) ? next.url : this.#url;
+        this.#url = next && isFailure ? next.url : this.#url;
         if (!this.isAttached && this.#wasOpened) {
             this.#abandonedMs = [...this.#abandonedMs.slice(-3), performance.now()];
         }
@@ -146,7 +192,8 @@ export class Connection {
         this.datagrams = undefined;
         drop(this.#socket);
         drop(this.#takeNearer());
-        this.#socket = undefined;
+        this.#socket = this.#senderId = undefined;
+        this.#held = [];
         this.isAttached = false;
     }
 
@@ -160,10 +207,49 @@ export class Connection {
                 this.enter(encode('CheckIn', { sdkVersion: 1 }));
                 this.#listener.onOpen();
             },
-            onmessage: (event: MessageEvent<ArrayBuffer>) => this.#read(decode(new Uint8Array(event.data))),
+            onmessage: (event: MessageEvent<ArrayBuffer>) => this.#onFrame(new Uint8Array(event.data)),
             onerror: onEnd, // Node.js sends no close event after a failed handshake.
             onclose: onEnd
         });
+    }
+
+    /** A login does not wait for the list of nodes, so it may reach any region. A player with a seat stays there. */
+    #onFrame(frame: Uint8Array): void {
+        const message = decode(frame);
+        if (message?.message === 'Welcome' && !this.#isRegionChosen) {
+            this.#isRegionChosen = message.instanceId !== '0' ||
+                !this.regions.isAwaited && !this.regions.nearerThan(this.region);
+            if (!this.#isRegionChosen) {
+                this.#listener.onKey(message);
+                this.#held = [frame];
+                return this.#chooseRegion();
+            }
+        }
+        if (this.#held.length > 0) {
+            this.#held.push(frame);
+        } else {
+            this.#read(message);
+        }
+    }
+
+    /** Resumes in a nearer region, or passes the Welcome on. Later frames wait until the application has listeners. */
+    #chooseRegion(): void {
+        if (this.#held.length > 0 && !this.#isRegionChosen && !this.regions.isAwaited) {
+            const url = this.regions.nearerThan(this.region);
+            this.#isRegionChosen = true;
+            if (url) {
+                this.close();
+                this.#url = url;
+                this.connect();
+            } else {
+                this.#release();
+            }
+        }
+    }
+
+    #release(): void {
+        const frame = this.#held.shift() as Uint8Array;
+        this.replay(frame, () => this.#read(decode(frame)));
     }
 
     /** While the Welcome of a nearer node is on its way, the first connection is not missed. */
@@ -178,8 +264,7 @@ export class Connection {
     }
 
     /** Resumes on a second connection, and plays on the first until Welcome. A move that fails changes nothing. */
-    #approach({ nodeId }: Message<'NearerNode'>): void {
-        const url = this.nodes.find(it => it.nodeId === nodeId)?.url;
+    #approach(url: string | undefined): void {
         if (!url || url === this.#url || this.#nearer) {
             return;
         }
@@ -263,7 +348,7 @@ export class Connection {
             return this.#onLoss();
         }
         switch (message?.message) {
-            case 'NearerNode': this.#approach(message); break;
+            case 'NearerNode': this.#approach(this.nodes.find(it => it.nodeId === message.nodeId)?.url); break;
             case 'SessionNodes': this.#onNodes(message); break;
             case 'MoveToNode': this.#move = message; break;
             case 'DatagramsOffered': this.#onOffer(message); break;
@@ -275,20 +360,25 @@ export class Connection {
     }
 
     /** After wss:// no address without TLS is used, so that a key is never sent in clear text. */
-    #onNodes({ nodes, webSocketUrls }: Message<'SessionNodes'>): void {
+    #onNodes({ senderNodeId, nodes, webSocketUrls, regions }: Message<'SessionNodes'>): void {
         const isSecure = (url: string): boolean => /^wss:/i.test(url);
         const listed = nodes.map(({ nodeId, host, webSocketPort }) => ({
             nodeId,
+            ...regions.find(it => it.nodeId === nodeId),
             url: webSocketUrls.find(it => it.nodeId === nodeId)?.url ??
                 `ws://${host.includes(':') ? `[${host}]` : host}:${webSocketPort}/`
         })).filter(({ url }) => isSecure(url) || !isSecure(this.#url));
-        this.nodes = listed.length > 0 ? listed : this.nodes;
+        this.#senderId = senderNodeId;
+        if (listed.length > 0) {
+            this.regions.onList(this.nodes = listed);
+        }
     }
 
     #onWelcome({ heartbeatMs }: Message<'Welcome'>): void {
         const beat = (): void => this.send('PlayerHeartbeat', { clientNs: Math.ceil(performance.now() * 1e3) });
         this.isAttached = true;
         this.failures = 0;
+        this.regions.failures.clear();
         this.#silenceMaxMs = SILENT_HEARTBEATS_MAX * heartbeatMs;
         this.#heartbeats = setInterval(beat, heartbeatMs / 2);
         beat();
@@ -308,12 +398,5 @@ export class Connection {
         clearTimeout(this.#timer);
         this.#timer = setTimeout(
             () => this.#listener.onLoss('NONE', `${this.#url} has sent nothing for ${withinMs} ms`), withinMs);
-    }
-}
-
-function drop(socket: WebSocket | undefined): void {
-    if (socket) {
-        const ignore = (): void => undefined;
-        Object.assign(socket, { onopen: null, onmessage: null, onerror: ignore, onclose: null }).close();
     }
 }

@@ -7,7 +7,6 @@ export { ABSENT, ANY_VERSION } from './store.js';
 export type { Account, AccountDescription, Profile, Profiles } from './account.js';
 export type { Channel, Chat, ChatMessage, ChatPage, ChatReader } from './chat.js';
 export type { Bytes } from './codec.js';
-export type { SessionNode } from './connection.js';
 export type { CreateOptions, JoinOptions, JoinTarget, PartyEntries, RoomOptions } from './entries.js';
 export type { FriendList, Friends, Presence } from './friends.js';
 export type { GuildAdmission, GuildPermission, RefusalCode, SeatReason } from './generated/protocol.js';
@@ -19,6 +18,7 @@ export type { Closing, EntityListener, Game, RawRoom, Room, TypedGame } from './
 export type { ListedRoom, ListOptions, RoomFilter, RoomList, RoomWatch } from './room-lists.js';
 export type { Caller, Notice, Services } from './services.js';
 export type { ConnectionState } from './session.js';
+export type { SessionNode } from './session-node.js';
 export type { ListedDocument, Rating, Store, StoredDocument } from './store.js';
 export type { TicketAttributes, Tickets, TicketStatus } from './tickets.js';
 export type { Outdated } from './versions.js';

@@ -22,6 +22,9 @@ export interface ListOptions extends RoomFilter {
 
     /** 1 to 100. */
     roomsMax?: number;
+
+    /** Only the rooms of this region, such as `client.region`. */
+    region?: string;
 }
 
 export interface ListedRoom {
@@ -36,6 +39,9 @@ export interface ListedRoom {
     tags: string[];
     label: string;
     labelBytes: Uint8Array;
+
+    /** Absent in a cluster without regions. */
+    region?: string;
 }
 
 export function conditionsOf({ attributes = {}, tags = [] }: RoomFilter): Values<'FindRooms'>['conditions'] {
@@ -55,7 +61,8 @@ export function roomOf({ room }: { room: Uint8Array }): ListedRoom {
             [name, kind === 'KEYWORD' ? wordOf(BigInt(value)) : Number(value)])),
         tags: listed.tags.map(({ name }) => name),
         label: textOf(listed.label),
-        labelBytes: listed.label
+        labelBytes: listed.label,
+        ...listed.region && { region: listed.region }
     };
 }
 
@@ -154,7 +161,7 @@ export class RoomList {
     }
 
     #valuesOf(options: ListOptions): Values<'WatchRooms'> & { roomsMax: number } {
-        const { includesFull, roomsMax = ROOMS_MAX } = options;
-        return { gameType: nameOf(this.game), includesFull, roomsMax, conditions: conditionsOf(options) };
+        const { includesFull, region, roomsMax = ROOMS_MAX } = options;
+        return { gameType: nameOf(this.game), includesFull, region, roomsMax, conditions: conditionsOf(options) };
     }
 }

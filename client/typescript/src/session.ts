@@ -15,7 +15,7 @@ const FIRST_ATTEMPTS = 4;
 
 /** A server may be starting, also behind a proxy. So for this time, an attempt that ends in these ways is free. */
 const START_MS = 20_000;
-const AWAY = /^(NONE|CONNECTION_FAILED|MASTER_UNAVAILABLE|NODE_STOPPING)$/;
+const AWAY = /^(NONE|CONNECTION_FAILED|MASTER_UNAVAILABLE|NODE_STOPPING|REGION_CUT)$/;
 const POLL_MS = 100;
 const SECOND_MS = 1_000;
 const LOGOUT_MS = 10_000;
@@ -80,10 +80,15 @@ export class Session extends Emitter<SessionEvents> {
             onOpen: () => void this.#enter(),
             resumeFrame: () => login.frame(this.#eventSeq, 0),
             onMessage: message => this.#receive(message),
+            onKey: welcome => login.onWelcome(welcome),
+            mayChangeRegion: () => !this.seat && !this.#logout,
             onLoss: (code, sentence) => this.#onLoss(code, sentence)
         });
         this.connection.connect();
-        this.#timer = setInterval(() => this.#poll(), POLL_MS);
+        this.#timer = setInterval(() => {
+            this.#poll();
+            this.connection.poll();
+        }, POLL_MS);
     }
 
     /** The last event whose effect the player has. */
@@ -144,6 +149,7 @@ export class Session extends Emitter<SessionEvents> {
             this.state = 'closed';
             clearInterval(this.#timer);
             this.connection.close();
+            this.connection.regions.close();
             this.#calls.onClosed(refusal);
             this.#forgetUser(refusal);
             this.welcomed.reject(refusal);
@@ -336,6 +342,9 @@ export class Session extends Emitter<SessionEvents> {
 
     /** An application that waits for its first login learns of an outage; a later login outlasts it. */
     #onCallRefused(refusal: Message<'CallRefused'>): void {
+        if (refusal.callId === this.login.call?.callId && refusal.code === 'REGION_CUT') {
+            return this.#onLoss(refusal.code, refusal.detail);
+        }
         if (refusal.callId !== this.login.call?.callId || isTemporary(refusal) ||
             refusal.code === 'ACCOUNTS_AWAY' && this.userId !== '0' && !this.#isBanned) {
             return;

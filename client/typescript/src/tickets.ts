@@ -1,7 +1,7 @@
 // The ticket of a player in matchmaking. Each message may be repeated, so the present one is sent every second until it
 // has had its effect.
 
-import { encode, type Bytes, type Message, type Values } from './codec.js';
+import { decode, encode, type Bytes, type Message, type Values } from './codec.js';
 import { Emitter } from './emitter.js';
 import type { Messages } from './generated/protocol.js';
 import { randomId } from './login.js';
@@ -12,12 +12,19 @@ import { packUuids } from './uuids.js';
 import { nameOf, type AnyGame, type Versions } from './versions.js';
 
 const ATTRIBUTE_BYTES_MAX = 896;
+const ATTRIBUTES_MAX = 32;
+
+/** Further regions are left out of a ticket. */
+const REGIONS_MAX = 8;
+
+/** The offset of the first attribute in TicketAttributes. Their number precedes it, and the join data follows them. */
+const ENTRIES_AT = 12;
 
 /** What the rules of a queue, and the game, know of the player. */
 export interface TicketAttributes {
     attributes?: Record<string, number | string | string[] | Record<string, number>>;
 
-    /** Milliseconds to each region. */
+    /** Milliseconds to each region; by default those that the client has measured. */
     latencies?: Record<string, number>;
 
     /** The users that the player must not meet. */
@@ -72,6 +79,19 @@ function encodeLists({ attributes = {}, latencies = {}, blocked = [], joinData }
     all.push({ kind: 'LATENCIES', values: numbersOf(latencies) });
     all.push({ kind: 'BLOCKED_PLAYERS', values: textsOf(blocked) });
     return encode('TicketAttributes', { attributes: all.filter(it => it.name || it.values?.length), joinData });
+}
+
+/** Adds as many of the first latencies as fit, unless there are some. Decoding spoils packed UUIDs, so bytes move. */
+function withLatencies(bytes: Uint8Array, latencies: [string, number][]): Uint8Array {
+    const { attributes } = decode(bytes) as Message<'TicketAttributes'>;
+    if (latencies.length === 0 || attributes.length === ATTRIBUTES_MAX ||
+        attributes.some(({ kind }) => kind === 'LATENCIES')) {
+        return bytes;
+    }
+    const head = encodeAttributes({ latencies: Object.fromEntries(latencies) }).subarray(0, -2);
+    const all = Uint8Array.of(...head, ...bytes.subarray(ENTRIES_AT));
+    all[ENTRIES_AT - 2] += attributes.length;
+    return all.length <= ATTRIBUTE_BYTES_MAX ? all : withLatencies(bytes, latencies.slice(0, -1));
 }
 
 /** The seat of a ticket that `Client.match` has not submitted, as after a reload, arrives by the event `room`. */
@@ -131,7 +151,8 @@ export class Tickets extends Emitter<{
             throw new Refusal(this.#ticket ? 'TICKET_OPEN' : 'NOT_LOGGED_IN');
         }
         const values = {
-            ticketId, attributes, eventSeq: this.#session.eventSeq,
+            ticketId, eventSeq: this.#session.eventSeq,
+            attributes: withLatencies(attributes, this.#session.connection.ticketLatencies.slice(0, REGIONS_MAX)),
             queues: queues.map(queue => ({ queue })), party: party.map(userId => ({ userId }))
         };
         encode('SubmitTicket', values);

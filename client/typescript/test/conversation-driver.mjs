@@ -11,7 +11,7 @@ function newVerbs() {
     const storage = { getItem: key => items.get(key) ?? null, setItem: (key, value) => items.set(key, value) };
     /** @type {import('../src/index.js').Client} */
     let client;
-    let room, watch, storedAuth;
+    let room, watch, storedAuth, pinned;
 
     function take(seated) {
         room = seated;
@@ -37,7 +37,8 @@ function newVerbs() {
 
     function logIn(auth) {
         storedAuth = auth.visitor ? auth : { stored: true };
-        connect(ADDRESS, { auth, storage, datagrams: false }).then(listen, ({ code }) => see('connection ended', code));
+        connect(ADDRESS, { auth, storage, datagrams: false, region: pinned })
+            .then(listen, ({ code }) => see('connection ended', code));
     }
 
     return {
@@ -62,6 +63,18 @@ function newVerbs() {
         },
         unwatch: () => watch.close(),
         ticket: queue => client.match(GAME, { queue }).catch(nothing),
+        ticketWith(words) {
+            const [length, region] = words.split(' ');
+            const latencies = region === 'none' ? undefined : { [region]: 5 };
+            client.match(GAME, { queue: 'duel', attributes: { pad: 'x'.repeat(length) }, latencies }).catch(nothing);
+        },
+        pin: region => pinned = region,
+        locate: () => see('locate', client.region, Object.entries(client.latencies).map(it => it.join(':'))),
+        browse(region) {
+            const regionsOf = rooms => rooms.map(it => it.region);
+            report('browse', client.rooms(GAME).find({ region }), regionsOf);
+            client.rooms(GAME).watch({ region }).on('change', rooms => see('browse ok', regionsOf(rooms)));
+        },
         cancel: () => client.tickets.cancel(),
         accept: () => client.tickets.answer(true),
         party: () => client.party.on('change', party => see('party', party?.members.map(({ name }) => name))),
@@ -94,4 +107,4 @@ function newVerbs() {
     };
 }
 
-await serve(newVerbs, ['nearer', 'banReason', 'stateAfterGap']);
+await serve(newVerbs, ['nearer', 'nearest', 'banReason', 'stateAfterGap']);

@@ -84,4 +84,4 @@ function newVerbs() {
     };
 }
 
-await serve(newVerbs, ['nearer']);
+await serve(newVerbs, ['nearer', 'nearest']);

@@ -46,6 +46,9 @@ namespace Muster
         private int _abandoned;
         private double _abandonedMs;
         private MoveToNode? _move;
+        /// <summary>The sender of the list on this connection, or 0. An address of the application has no id.</summary>
+        private int _senderId;
+        private bool _isRegionChosen;
         private double _connectMs = double.MaxValue;
         private double _receivedMs;
         private double _beatMs;
@@ -58,6 +61,7 @@ namespace Muster
             Func<Uri, ITransport>? open = options.OpenTransport;
             _open = url => open == null ? ThreadedTransport.Open(url, validate) : new PolledTransport(open, url);
             _takesDatagrams = options.Datagrams;
+            Regions = new Regions(_open, _random, options.Region);
             Nodes = _given = options.Addresses.Select(SessionNode.Parse).ToList();
             _url = Nodes.Count > 0 ? Nodes[_random.Next(Nodes.Count)].Url :
                 throw new ArgumentException("a client needs the address of a session node");
@@ -73,6 +77,11 @@ namespace Muster
         internal int Failures { get; private set; }
 
         internal List<SessionNode> Nodes { get; private set; }
+
+        internal Regions Regions { get; }
+
+        internal string Region =>
+            Nodes.Find(node => _senderId != 0 ? node.NodeId == _senderId : node.Url == _url)?.Region ?? "";
 
         internal double RoundTripMs { get; private set; }
 
@@ -124,11 +133,19 @@ namespace Muster
         {
             _transport?.Poll();
             _nearer?.Transport.Poll();
+            if (Regions.Poll() && _session.MayChangeRegion)
+            {
+                Approach(Regions.NearerThan(Region));
+            }
         }
 
         /// <summary>Passes one message to the session. Returns false if none has arrived.</summary>
         internal bool ReceiveNext()
         {
+            if (!_isRegionChosen && HoldsWelcome())
+            {
+                return false;
+            }
             if (_udp != null && _udp.Path.Incoming.TryDequeue(out byte[] bytes))
             {
                 Receive(bytes.Length == 0 ? null : Decode(bytes), Loop.NowMs);
@@ -152,7 +169,7 @@ namespace Muster
         }
 
         /// <summary>A malformed message closes its connection. The next connection repeats what is missing.</summary>
-        private static Message? Decode(byte[] bytes)
+        internal static Message? Decode(byte[] bytes)
         {
             try
             {
@@ -164,6 +181,31 @@ namespace Muster
             }
         }
 
+        /// <summary>
+        /// A login does not wait for the list of nodes, so it may reach any region. Its Welcome stays in the queue
+        /// during the measurement. The player then stays, or resumes in a nearer region. A player with a seat stays.
+        /// </summary>
+        private bool HoldsWelcome()
+        {
+            if (_transport == null || !_transport.Incoming.TryPeek(out (byte[] Bytes, double Ms) frame))
+            {
+                return true; // A Welcome that arrives right now must pass this check too.
+            }
+            if (Decode(frame.Bytes) is not Welcome welcome)
+            {
+                return false;
+            }
+            _isRegionChosen = welcome.InstanceId != 0 || !Regions.IsAwaited;
+            if (_isRegionChosen && welcome.InstanceId == 0 && Regions.NearerThan(Region) is Uri url)
+            {
+                _session.Login.OnWelcome(welcome);
+                _transport.Dispose();
+                (_url, _senderId) = (url, 0);
+                Connect();
+            }
+            return !_isRegionChosen;
+        }
+
         private void Receive(Message? message, double arrivedMs)
         {
             switch (message)
@@ -172,7 +214,7 @@ namespace Muster
                     when _takesDatagrams && _udp == null && offer.Secret.Length == UdpLink.SecretBytes:
                     _udp = UdpLink.Accept(offer, _transport!.Send);
                     break;
-                case SessionNodes list: OnNodes(SessionNode.Listed(list, _url)); break;
+                case SessionNodes list: OnNodes(list); break;
                 case MoveToNode move: _move = move; break;
                 case NearerNode nearer: Approach(Nodes.Find(node => node.NodeId == nearer.NodeId)?.Url); break;
                 case Closing { Code: RefusalCode.UserMoved } closing when IsAttached &&
@@ -182,6 +224,7 @@ namespace Muster
                     return;
                 case Welcome welcome:
                     (IsAttached, Failures, _heartbeatMs, _beatMs) = (true, 0, welcome.HeartbeatMs, 0);
+                    Regions.OnWelcome();
                     _transport!.KeepAlive(new PlayerHeartbeat().Encode(), (int)welcome.HeartbeatMs);
                     break;
                 case SessionHeartbeat { ClientNs: > 0 } heartbeat: OnHeartbeat(heartbeat, arrivedMs); break;
@@ -234,9 +277,11 @@ namespace Muster
         internal void Reconnect(RefusalCode code)
         {
             List<SessionNode> others = (Failures % 3 == 2 ? _given : Nodes).FindAll(node => node.Url != _url);
-            if (others.Count > 0 && (code != RefusalCode.None || !IsAttached))
+            if (code != RefusalCode.None || !IsAttached)
             {
-                _url = (others.Find(node => node.NodeId == _move?.NodeId) ?? others[_random.Next(others.Count)]).Url;
+                Regions.OnFailure(Region, code == RefusalCode.RegionCut);
+                _url = others.Count == 0 ? _url :
+                    (others.Find(node => node.NodeId == _move?.NodeId) ?? Regions.NearestOf(others)).Url;
             }
             double pauseMs = IsAttached ?
                 (code == RefusalCode.NodeStopping ? StopSpreadMs : RetryMinMs) * _random.NextDouble() :
@@ -250,7 +295,7 @@ namespace Muster
         {
             DropTransport();
             _nearer?.Transport.Dispose();
-            _nearer = null;
+            (_nearer, _senderId) = (null, 0);
             _connectMs = double.MaxValue;
             IsAttached = false;
         }
@@ -300,7 +345,7 @@ namespace Muster
             {
                 case Welcome:
                     DropTransport();
-                    (_transport, _url, _nearer, _isUnsure, _move) = (nearer, url, null, false, null);
+                    (_transport, _url, _nearer, _isUnsure, _move, _senderId) = (nearer, url, null, false, null, 0);
                     break;
                 case Refused or Closing: GiveUpNearer(); break;
                 default: nearer.Incoming.TryDequeue(out _); break;
@@ -322,7 +367,14 @@ namespace Muster
         private static RefusalCode CodeOf(Exception? failure) => failure == null ? RefusalCode.ConnectionFailed :
             failure is AuthenticationException ? RefusalCode.CertificateUntrusted : CodeOf(failure.InnerException);
 
-        private void OnNodes(List<SessionNode> listed) => Nodes = listed.Count > 0 ? listed : Nodes;
+        private void OnNodes(SessionNodes list)
+        {
+            _senderId = list.SenderNodeId;
+            if (SessionNode.Listed(list, _url) is { Count: > 0 } listed)
+            {
+                Regions.OnList(Nodes = listed);
+            }
+        }
 
         private void OnHeartbeat(SessionHeartbeat heartbeat, double arrivedMs)
         {

@@ -8,14 +8,16 @@ namespace Muster
     /// <summary>The address of a session node.</summary>
     public sealed class SessionNode
     {
-        private SessionNode(int nodeId, Uri url) => (NodeId, Url) = (nodeId, url);
+        private SessionNode(int nodeId, Uri url, string region) => (NodeId, Url, Region) = (nodeId, url, region);
 
         /// <summary>0 for an address that the application has given.</summary>
         public int NodeId { get; }
 
         public Uri Url { get; }
 
-        internal static SessionNode Parse(string address) => TryParse(0, address) ?? throw new ArgumentException(
+        internal string Region { get; }
+
+        internal static SessionNode Parse(string address) => TryParse(0, address, "") ?? throw new ArgumentException(
             $"an address is tcp://host:port, tls://host:port, ws://host/ or wss://host/, not '{address}'");
 
         /// <summary>
@@ -23,7 +25,8 @@ namespace Muster
         /// key is never sent in clear text.
         /// </summary>
         internal static List<SessionNode> Listed(SessionNodes list, Uri present) => list.Nodes
-            .Select(node => TryParse(node.NodeId, AddressOf(node, list, present))!)
+            .Select(node => TryParse(node.NodeId, AddressOf(node, list, present),
+                list.Regions.Find(it => it.NodeId == node.NodeId)?.Region ?? "")!)
             .Where(node => node != null && (IsSecure(node.Url) || !IsSecure(present)))
             .ToList();
 
@@ -38,8 +41,8 @@ namespace Muster
                 list.WebSocketUrls.Find(it => it.NodeId == node.NodeId)?.Url ?? $"ws://{host}:{node.WebSocketPort}/";
         }
 
-        private static SessionNode? TryParse(int nodeId, string address) =>
+        private static SessionNode? TryParse(int nodeId, string address, string region) =>
             Uri.TryCreate(address, UriKind.Absolute, out Uri? url) && url.Port > 0 &&
-            url.Scheme is "tcp" or "tls" or "ws" or "wss" ? new SessionNode(nodeId, url) : null;
+            url.Scheme is "tcp" or "tls" or "ws" or "wss" ? new SessionNode(nodeId, url, region) : null;
     }
 }

@@ -38,5 +38,8 @@ namespace Muster
         public string Label => Encoding.UTF8.GetString(_room.Label);
 
         public byte[] LabelBytes => _room.Label;
+
+        /// <summary>Empty in a cluster without regions.</summary>
+        public string Region => _room.Region;
     }
 }

@@ -52,6 +52,9 @@ namespace Muster
         /// <summary>1 to 100.</summary>
         public int RoomsMax { get; set; } = 100;
 
+        /// <summary>Lists only the rooms of this region, such as <see cref="MusterClient.Region"/>.</summary>
+        public string Region { get; set; } = "";
+
         internal List<(string Field, ConditionTest Test, long Low, long High)> Conditions { get; } = new();
 
         public RoomFilter WithWord(string attribute, string word) =>

@@ -28,6 +28,7 @@ namespace Muster
                 GameType = game,
                 IncludesFull = filter.IncludesFull,
                 RoomsMax = filter.RoomsMax,
+                Region = filter.Region,
                 Conditions = filter.Conditions.ConvertAll(it =>
                     new WatchRoomsConditionsEntry { Field = it.Field, Test = it.Test, Low = it.Low, High = it.High }),
             };

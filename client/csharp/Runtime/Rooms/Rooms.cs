@@ -68,6 +68,7 @@ namespace Muster
                     Types = types,
                     IncludesFull = filter.IncludesFull,
                     RoomsMax = filter.RoomsMax - rooms.Count,
+                    Region = filter.Region,
                     AfterInstanceId = rooms.LastOrDefault()?.Id ?? 0,
                     Conditions = filter.Conditions.ConvertAll(it =>
                         new FindRoomsConditionsEntry { Field = it.Field, Test = it.Test, Low = it.Low,

@@ -91,6 +91,8 @@ namespace Muster
 
         internal Seat? Seat { get; private set; }
 
+        internal bool MayChangeRegion => Seat == null && _logoutUntilMs == null;
+
         /// <summary>The last event whose effect the player has.</summary>
         internal long EventSeq => Math.Max(_eventSeq, _restoredSeq);
 
@@ -140,6 +142,7 @@ namespace Muster
                 var refusal = new RefusalException(code, sentence);
                 refusal.UntilMs = untilMs ?? refusal.UntilMs;
                 Connection.Close();
+                Connection.Regions.Close();
                 Become(ConnectionState.Closed, refusal);
                 Calls.OnClosed(refusal);
                 ForgetUser(refusal);
@@ -238,7 +241,7 @@ namespace Muster
             }
             _isBanned = code == RefusalCode.AccountBanned && Login.HasToken;
             bool isAway = code is RefusalCode.None or RefusalCode.ConnectionFailed or RefusalCode.MasterUnavailable or
-                RefusalCode.NodeStopping;
+                RefusalCode.NodeStopping or RefusalCode.RegionCut;
             _freeAttempts += isAway && Loop.NowMs < _startedMs + StartMs ? 1 : 0;
             int failures = Connection.Failures - _freeAttempts;
             bool isRefusedKey = code == RefusalCode.Kicked && UserId == 0 && failures == 0;
@@ -441,7 +444,11 @@ namespace Muster
         private void OnLoginRefused(CallRefused refused)
         {
             double nowMs = Math.Max(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(), Connection.ServerMs);
-            if (_isBanned && refused.Code != RefusalCode.AccountBanned &&
+            if (refused.Code == RefusalCode.RegionCut)
+            {
+                OnLoss(refused.Code, refused.Detail);
+            }
+            else if (_isBanned && refused.Code != RefusalCode.AccountBanned &&
                 !Calls.IsTemporary(refused.Code, refused.UntilMs))
             {
                 End(RefusalCode.AccountBanned, "");

@@ -13,6 +13,10 @@ namespace Muster
     public sealed class TicketOptions
     {
         private const int BytesMax = 896;
+        private const int AttributesMax = 32;
+
+        /// <summary>Further regions are left out of a ticket.</summary>
+        private const int RegionsMax = 8;
 
         /// <summary>The first byte of packed UUIDs, and its bits for their spelling.</summary>
         private const int PackedMark = 0xF8;
@@ -27,7 +31,7 @@ namespace Muster
 
         public Dictionary<string, IReadOnlyDictionary<string, double>> Maps { get; } = new();
 
-        /// <summary>Milliseconds to each region.</summary>
+        /// <summary>Milliseconds to each region. If empty, the ticket gets those that were measured.</summary>
         public Dictionary<string, double> Latencies { get; } = new();
 
         /// <summary>The users that the player must not meet.</summary>
@@ -40,6 +44,24 @@ namespace Muster
         {
             byte[] plain = Encode(false);
             return plain.Length <= BytesMax ? plain : Encode(true);
+        }
+
+        /// <summary>Adds as many of the first latencies as fit to encoded options that have none.</summary>
+        internal static byte[] WithLatencies(byte[] encoded, IEnumerable<KeyValuePair<string, int>> latencies)
+        {
+            var all = (TicketAttributes)Message.Decode(encoded)!;
+            if (all.Attributes.Count == AttributesMax || all.Attributes.Exists(it => it.Kind == ValueKind.Latencies))
+            {
+                return encoded;
+            }
+            TicketAttributesAttributesEntry added =
+                Of("", ValueKind.Latencies, latencies.Take(RegionsMax).SelectMany(it => One(it.Key, it.Value)));
+            all.Attributes.Insert(0, added);
+            while (added.Values.Count > 0 && all.Encode().Length > BytesMax)
+            {
+                added.Values.RemoveAt(added.Values.Count - 1);
+            }
+            return added.Values.Count > 0 ? all.Encode() : encoded;
         }
 
         private byte[] Encode(bool isPacked)

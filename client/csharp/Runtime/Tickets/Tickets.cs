@@ -90,11 +90,13 @@ namespace Muster
             {
                 throw new RefusalException(_ticket != null ? RefusalCode.TicketOpen : RefusalCode.NotLoggedIn);
             }
+            Connection connection = _session.Connection;
             return Open(game, new SubmitTicket
             {
                 TicketId = ticketId,
                 EventSeq = _session.EventSeq,
-                Attributes = attributes,
+                Attributes = TicketOptions.WithLatencies(
+                    attributes, connection.Regions.TicketLatencies(connection.Region, connection.RoundTripMs)),
                 Queues = queues.Select(queue => new SubmitTicketQueuesEntry { Queue = queue }).ToList(),
                 Party = party.Select(userId => new SubmitTicketPartyEntry { UserId = userId }).ToList(),
             });

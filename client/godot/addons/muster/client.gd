@@ -44,6 +44,8 @@ const _Storage := preload("session/storage.gd")
 @export var separates_debug_copies := true
 ## False keeps play on the WebSocket, also where the node offers UDP.
 @export var uses_datagrams := true
+## The region that the player prefers to the nearest one, as long as it replies. A login reads it.
+@export var pinned_region := ""
 ## For wss:// with an own authority. A web export leaves this to the browser.
 var tls_options: TLSOptions
 
@@ -75,6 +77,12 @@ var session_nodes: PackedStringArray:
 ## The round trip of the last heartbeat, with the wait for the next frame.
 var round_trip_ms: float:
 	get: return _session.connection.round_trip_ms
+## The region of the present session node; empty if it has none.
+var region: String:
+	get: return _session.connection.nodes.region
+## The round trip to each region that has replied in milliseconds, nearest first, with the wait for the next frame.
+var latencies: Dictionary[String, int]:
+	get: return _session.connection.nodes.regions.latencies(region, round_trip_ms)
 ## The present Unix time of the session node.
 var server_ms: int:
 	get: return _session.connection.server_ms()
@@ -137,6 +145,7 @@ func log_in(auth: MusterAuth) -> MusterResult:
 	if login.error:
 		return MusterResult.new(null, login.error)
 	_session.connection.takes_datagrams = uses_datagrams
+	_session.connection.nodes.regions.pinned = pinned_region
 	_session.connection.tls = tls_options
 	return await _session.open(urls, login).wait()
 

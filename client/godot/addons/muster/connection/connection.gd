@@ -4,6 +4,10 @@ extends RefCounted
 signal opened
 # The listener calls `resume_nearer`.
 signal nearer_opened
+# The listener takes only the key of this Welcome, with which the player resumes in a nearer region.
+signal redirected(welcome: Dictionary)
+# The listener may call `approach_nearest`.
+signal measured
 signal received(message: Decoder)
 # The listener calls `reconnect` or `close`.
 signal lost(code: String, sentence: String)
@@ -38,6 +42,7 @@ var open_socket := _open_socket
 
 var _loop: Loop
 var _was_opened := false
+var _is_region_chosen := false
 var _connect_ms := INF
 var _silent_ms := INF
 var _heartbeat_ms := 0
@@ -64,6 +69,7 @@ func begin(urls: PackedStringArray) -> void:
 	_clock.clear()
 	_abandoned_ms.clear()
 	_is_unsure = false
+	_is_region_chosen = false
 	_connect_ms = 0
 
 
@@ -75,6 +81,7 @@ func poll_sockets() -> void:
 	for it: RefCounted in [socket, _nearer, udp]:
 		if it:
 			it.poll()
+	_poll_regions()
 
 
 # Handles one thing that the sockets have brought. Returns false if there is none.
@@ -85,6 +92,8 @@ func read_next() -> bool:
 		opened.emit()
 	elif udp and udp.path.received:
 		_receive(Decoder.new(udp.path.received.pop_front()))
+	elif socket and socket.received and not _is_region_chosen and _holds_welcome():
+		return false
 	elif socket and socket.received:
 		_read(Decoder.new(socket.received.pop_front()))
 	elif _nearer and _nearer.is_open and not _is_nearer_resumed:
@@ -151,6 +160,17 @@ func resume_nearer(frame: PackedByteArray) -> void:
 	_nearer_until_ms = _loop.now_ms() + WELCOME_MS
 
 
+func approach_nearest() -> void:
+	if is_attached:
+		_approach(nodes.regions.nearer_than(nodes.region))
+
+
+# A player that has pinned a region is matched only there.
+func ticket_latencies() -> Dictionary:
+	var all := nodes.regions.latencies(nodes.region, round_trip_ms)
+	return {nodes.region: all[nodes.region]} if nodes.region and nodes.region == nodes.regions.pinned else all
+
+
 func reconnect(code: String) -> void:
 	var pause_ms := nodes.choose(code, is_attached)
 	if _was_opened and not is_attached:
@@ -168,6 +188,7 @@ func close() -> void:
 			it.close()
 	socket = null
 	udp = null
+	nodes.sender_id = 0
 	is_attached = false
 	_connect_ms = INF
 	_silent_ms = INF
@@ -182,6 +203,28 @@ func _open_socket(url: String) -> Socket:
 func _flush_datagrams() -> void:
 	if udp:
 		udp.path.poll()
+
+
+func _poll_regions() -> void:
+	if nodes.regions.poll(_loop.now_ms(), open_socket):
+		measured.emit()
+
+
+# A login does not wait for the list of nodes, so it may reach any region. Its Welcome stays in the queue during the
+# measurement. The player then stays, or resumes in a nearer region. A player with a seat stays.
+func _holds_welcome() -> bool:
+	var message := Decoder.new(socket.received[0])
+	if message.is_malformed or message.name != "Welcome":
+		return false
+	var is_seated: bool = message.fields.instance_id != 0
+	_is_region_chosen = is_seated or not nodes.regions.is_awaited(_loop.now_ms())
+	var url := nodes.regions.nearer_than(nodes.region) if _is_region_chosen and not is_seated else ""
+	if url:
+		redirected.emit(message.fields)
+		close()
+		nodes.url = url
+		_connect_ms = 0
+	return not _is_region_chosen or url != ""
 
 
 # Only the connection's own messages show that it works.
@@ -211,6 +254,7 @@ func _receive(message: Decoder) -> void:
 			_approach(nodes.listed.find_key(fields.node_id))
 		"SessionNodes":
 			nodes.on_list(fields)
+			_poll_regions()
 		"MoveToNode":
 			nodes.move = fields
 		"DatagramsOffered" when takes_datagrams and not udp and UdpLink.is_usable(fields):

@@ -14,7 +14,7 @@ signal outdated(game: String, version: String, is_of_seat: bool, reason: String)
 
 const _RoomWatch := preload("room_watch.gd")
 const _Versions := _Seating.Versions
-const _LIST_OPTIONS := ["attributes", "tags", "includes_full", "rooms_max"]
+const _LIST_OPTIONS := ["attributes", "tags", "includes_full", "rooms_max", "region"]
 const _ROOMS_MAX := 100
 
 ## The name of the game in which the player has a seat; empty without a seat, and during a transfer.
@@ -78,8 +78,8 @@ func spectate_by_code(game: Variant, code: String, options := {}) -> MusterResul
 
 
 ## Gives an array of rooms, oldest first. Each has id, seats_taken, seats_max, spectators, spectators_max, is_locked,
-## is_matched, attributes, tags, and the bytes label. The options are tags, includes_full, rooms_max (up to 100) and
-## attributes: by its name a word, an integer, or an array with both ends of a range.
+## is_matched, attributes, tags, region, and the bytes label. The options are tags, region, includes_full, rooms_max (up
+## to 100) and attributes: by its name a word, an integer, or an array with both ends of a range.
 func find(game: Variant, options := {}) -> MusterResult:
 	var query := _query_of(game, options)
 	if query.error:

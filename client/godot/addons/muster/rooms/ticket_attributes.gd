@@ -1,9 +1,15 @@
 # Encodes what the rules of a queue, and the game, know of a player.
 
+const Decoder := preload("../protocol/decoder.gd")
 const Encoder := preload("../protocol/encoder.gd")
 const Options := preload("options.gd")
 
 const BYTES_MAX := 896
+const ATTRIBUTES_MAX := 32
+# Further regions are left out of a ticket.
+const REGIONS_MAX := 8
+# The offset of the first attribute. Their number precedes it, and the join data follows them.
+const ENTRIES_AT := 12
 const UUID := r"(?i)^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})\z"
 const UUID_MARK := 0xF8
 const UPPER_CASE := 1
@@ -30,6 +36,22 @@ static func encode(options: Dictionary, is_packed := false) -> MusterResult:
 	if is_packed:
 		return MusterResult._refused("VALUE_INVALID", "A ticket is limited to %d bytes" % BYTES_MAX)
 	return encode(options, true)
+
+
+# Adds as many of the first latencies as fit, unless there are some. Decoding spoils packed UUIDs, so bytes move.
+static func with_latencies(frame: PackedByteArray, latencies: Dictionary) -> PackedByteArray:
+	var kinds := Decoder.column_of(Decoder.new(frame).fields.attributes, "kind") if latencies else []
+	if kinds.size() == ATTRIBUTES_MAX or "LATENCIES" in kinds:
+		return frame
+	var values: Array = _attribute_of(latencies, false).values.slice(0, REGIONS_MAX)
+	while values:
+		var head := Encoder.new("TicketAttributes", {attributes = [{kind = "LATENCIES", values = values}]}).frame
+		var all := head.slice(0, -2) + frame.slice(ENTRIES_AT)
+		all[ENTRIES_AT - 2] += kinds.size()
+		if all.size() <= BYTES_MAX:
+			return all
+		values.pop_back()
+	return frame
 
 
 static func _attribute_of(value: Variant, is_packed: bool) -> Dictionary:

@@ -35,7 +35,7 @@ func _init(seating: _Seating) -> void:
 
 ## Waits in up to four queues, and gives the [MusterRoom] of the match; or ALREADY_SEATED if another seat ends the
 ## ticket. The options are attributes (by its name a number, a text, an array of texts, or a dictionary of numbers),
-## latencies (milliseconds by region), blocked (an array of users) and join_data.
+## latencies (milliseconds by region; by default the measured ones), blocked (an array of users) and join_data.
 func find_match(game: Variant, queue_names: PackedStringArray, options := {}) -> MusterResult:
 	if _ticket or _session.user_id == 0:
 		return MusterResult._refused("TICKET_OPEN" if _ticket else "NOT_LOGGED_IN")
@@ -47,7 +47,7 @@ func find_match(game: Variant, queue_names: PackedStringArray, options := {}) ->
 	if fault:
 		return MusterResult._refused("VALUE_INVALID", fault)
 	var outcome := _Session.Promise.new(_session.loop)
-	_open(fields, game, outcome)
+	_open(_with_latencies(fields), game, outcome)
 	_send_after(_seating.versions.check.bind(game))
 	var seated := await outcome.wait()
 	return seated if seated.error else await _seating.room_of(game, seated.value)
@@ -73,8 +73,13 @@ func answer(is_accepted: bool) -> void:
 func _follow(fields: Dictionary) -> void:
 	if not _ticket or _ticket.fields.ticket_id != fields.ticket_id:
 		_end(MusterError.new("TICKET_CANCELLED", "The party has submitted another ticket"))
-		_open(fields)
+		_open(_with_latencies(fields))
 		_send()
+
+
+func _with_latencies(fields: Dictionary) -> Dictionary:
+	var attributes := _Attributes.with_latencies(fields.attributes, _session.connection.ticket_latencies())
+	return fields.merged({attributes = attributes}, true)
 
 
 func _open(fields: Dictionary, game: Variant = "", outcome := _Session.Promise.new(_session.loop)) -> void:

@@ -30,7 +30,7 @@ const Tables := preload("../protocol/tables.gd")
 const FIRST_ATTEMPTS := 4
 # A server may be starting, also behind a proxy. So for this time, an attempt that ends in these ways is free.
 const START_MS := 20000
-const AWAY := ["NONE", "CONNECTION_FAILED", "MASTER_UNAVAILABLE", "NODE_STOPPING"]
+const AWAY := ["NONE", "CONNECTION_FAILED", "MASTER_UNAVAILABLE", "NODE_STOPPING", "REGION_CUT"]
 const REPEAT_MS := 100
 const LOGOUT_MS := 10000
 
@@ -70,6 +70,8 @@ var _is_banned := false
 func _init() -> void:
 	connection.opened.connect(_on_opened)
 	connection.nearer_opened.connect(_on_nearer_opened)
+	connection.redirected.connect(_on_redirected)
+	connection.measured.connect(_on_measured)
 	connection.received.connect(_receive)
 	connection.lost.connect(_on_loss)
 
@@ -191,6 +193,7 @@ func end(cause: MusterError) -> void:
 	user_id = 0
 	_logout = null
 	connection.close()
+	connection.nodes.regions.close()
 	_forget_user(cause)
 	ended.emit(cause)
 	calls.on_closed(cause)
@@ -224,6 +227,15 @@ func _enter(proof: Dictionary) -> void:
 
 func _on_nearer_opened() -> void:
 	connection.resume_nearer(login.first_message(_event_seq).frame)
+
+
+func _on_redirected(welcome: Dictionary) -> void:
+	login.on_welcome(welcome)
+
+
+func _on_measured() -> void:
+	if not seat and not _logout:
+		connection.approach_nearest()
 
 
 # A message that closes the seat follows its inputs, and names the last one.
@@ -301,6 +313,8 @@ func _apply(message: Decoder) -> void:
 			login.on_accepted(fields)
 		"NameChanged":
 			login.on_renamed(fields.name)
+		"CallRefused" when fields.call_id == login.pending.get("call_id") and fields.code == "REGION_CUT":
+			_on_loss(fields.code, fields.detail)
 		"CallRefused" when fields.call_id == login.pending.get("call_id"):
 			_on_login_refused(fields)
 		"SeatGranted" when fields.event_seq > _restored_seq:

@@ -125,12 +125,12 @@ final class Regions
     /** A pinned region is the nearest, if it has replied. */
     int distanceMs(final String region)
     {
-        return isPinned(region) ? PINNED_MS : latenciesMs.getOrDefault(region, UNKNOWN_MS);
+        return !latenciesMs.containsKey(region) ? UNKNOWN_MS : isPinned(region) ? PINNED_MS : latenciesMs.get(region);
     }
 
     boolean isPinned(final String region)
     {
-        return region.equals(settings.region) && latenciesMs.containsKey(region);
+        return !region.isEmpty() && region.equals(settings.region);
     }
 
     /** Returns a copy, nearest first. The round trip of a connection stands in for a region without a measurement. */

@@ -70,6 +70,7 @@ final class JavaApplication implements PlayerListener
         player = client.player(this);
         addVerbsOfPlay();
         addVerbsOfAccounts();
+        addVerbsOfRegions();
     }
 
     private void addVerbsOfPlay()
@@ -128,6 +129,26 @@ final class JavaApplication implements PlayerListener
         call("chat", (name) -> player.chat()
             .join(name.equals("inbox") ? ChatChannel.INBOX : ChatChannel.named(name), results).thenApply((it) -> ""));
         call("say", (text) -> player.chat().send(ChatChannel.named("hall"), text));
+    }
+
+    private void addVerbsOfRegions()
+    {
+        verbs.put("pin", (region) -> settings.region = region);
+        verbs.put("locate", (none) -> JavaResults.seeAll("locate " + player.region(),
+            player.latencies().entrySet().stream().map((it) -> it.getKey() + ":" + it.getValue())));
+        verbs.put("ticketWith", (arguments) ->
+        {
+            final String[] words = arguments.split(" ");
+            final PlayerAttributes own = new PlayerAttributes().string("pad", "x".repeat(Integer.parseInt(words[0])));
+            player.tickets().submit(
+                new TicketRequest(++ticketId, "duel", words[1].equals("none") ? own : own.latency(words[1], 5)),
+                results);
+        });
+        verbs.put("browse", (region) ->
+        {
+            player.rooms().find(RoomQuery.of(GAME).region(region), new JavaResults.RoomResults("browse"));
+            player.rooms().watch(RoomQuery.of(GAME).region(region), new JavaResults.RoomResults("browse"));
+        });
     }
 
     private void request(final String verb, final Function<String, Long> send)

@@ -31,7 +31,7 @@ public final class JavaConversationDriver
         switch (words[0])
         {
             case "features" -> System.out.println(
-                "features nearer banReason stateAfterGap " + String.join(" ", application.verbs.keySet()));
+                "features nearer nearest banReason stateAfterGap " + String.join(" ", application.verbs.keySet()));
             case "start" -> application = new JavaApplication(Long.parseLong(words[1]));
             case "advance" -> application.nowNs += TimeUnit.MILLISECONDS.toNanos(Long.parseLong(words[1]));
             case "opened" -> channels.get(Integer.parseInt(words[1])).isAccepted = true;

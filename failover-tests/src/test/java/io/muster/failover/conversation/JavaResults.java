@@ -35,7 +35,8 @@ final class JavaResults implements TicketListener, PartyListener, FriendListener
         @Override
         public void onRooms(final List<ListedRoom> rooms)
         {
-            seeAll(verb + " ok", rooms.stream().map(ListedRoom::instanceId));
+            seeAll(verb + " ok",
+                rooms.stream().map(verb.equals("browse") ? ListedRoom::region : ListedRoom::instanceId));
         }
 
         @Override

@@ -18,7 +18,8 @@ final class Conversation
     private static final Pattern PREFIX = Pattern.compile("(?:in (\\d{1,6})\\.\\.(\\d{1,6}) |(maybe|later) )?(.*)");
     private static final Pattern EXPECTED = Pattern.compile("sees .+|[A-Z] (> \\w[\\w|]*|closes|connects \\S+)");
     private static final Pattern SCRIPTED = Pattern.compile(
-        "app .+|wait \\d{1,6}|needs \\w+|ignore \\w+|[A-Z] (<<? \\w+|opens|drops|hangs|renews)");
+        "app .+|wait \\d{1,6}|needs \\w+|ignore \\w+|regions( \\w+){1,9}|lag \\d \\d{1,4}|" +
+        "[A-Z] (<<? \\w+|opens|drops|hangs|renews)");
 
     final String place;
     final String title;

@@ -105,6 +105,8 @@ final class ConversationRun
         {
             case "app" -> nodes.execute(step.words().stream().map(variables::resolve).collect(Collectors.joining(" ")));
             case "wait" -> expectNothing(Integer.parseInt(step.word(1)), "for " + step.word(1) + " ms");
+            case "regions" -> nodes.locate(step.from(1).words());
+            case "lag" -> nodes.lag(Integer.parseInt(step.word(1)), Integer.parseInt(step.word(2)));
             case "opens" -> nodes.open(step.word(0));
             case "drops" -> nodes.drop(step.word(0));
             case "hangs" -> nodes.hang(step.word(0));
@@ -182,7 +184,8 @@ final class ConversationRun
                 return found.orElse(null);
             }
             final boolean isBusy = actions.stream().anyMatch((it) -> it.timeMs == nodes.nowMs());
-            nodes.advance(Math.min(maxMs - waitedMs, isBusy || waitedMs < LONG_STEP_MS ? SHORT_STEP_MS : LONG_STEP_MS));
+            final long stepMs = isBusy || waitedMs < LONG_STEP_MS ? SHORT_STEP_MS : LONG_STEP_MS;
+            nodes.advance(Math.min(maxMs - waitedMs, Math.min(stepMs, nodes.stepMaxMs())));
         }
     }
 

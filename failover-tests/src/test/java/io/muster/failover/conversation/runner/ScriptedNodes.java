@@ -2,40 +2,47 @@ package io.muster.failover.conversation.runner;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The clock and the three session nodes of a conversation. By themselves the nodes only answer CheckIn and keep up
+ * The clock and the session nodes of a conversation. By themselves the nodes only answer CheckIn and keep up
  * heartbeats. Each action of the client goes to an observer.
  */
 final class ScriptedNodes
 {
     private static final int PORT_BASE = 7_000;
     private static final int HEARTBEAT_MS = 1_000;
-    private static final Phrase NODES = Phrase.parse("SessionNodes nodes=" + Stream.of("1", "2", "3")
-        .map((id) -> "[nodeId=# tcpPort=700# webSocketPort=700# host=127.0.0.1]".replace("#", id))
-        .collect(Collectors.joining()));
+    private static final int NODES_WITHOUT_REGIONS = 3;
 
     private final Map<String, NodeSocket> byId = new LinkedHashMap<>();
     private final Map<String, NodeSocket> byName = new HashMap<>();
     private final Queue<NodeSocket> unnamed = new ArrayDeque<>();
+    private final Map<Integer, Integer> lagsMs = new HashMap<>();
+    private final Queue<LateReply> late = new PriorityQueue<>(Comparator.comparingLong(LateReply::dueMs));
     private final DriverProcess driver;
     private final WireCodec codec;
     private final Consumer<Phrase> observer;
+    /** The region of each node, from the node 1 on. */
+    private List<String> regions = List.of();
     private long nowMs;
+
+    private record LateReply(long dueMs, NodeSocket socket, Phrase message)
+    {
+    }
 
     private static final class NodeSocket
     {
         String id;
+        int nodeId;
         String name = "?";
         boolean isOpen;
         boolean isEnded;
@@ -56,6 +63,38 @@ final class ScriptedNodes
     long nowMs()
     {
         return nowMs;
+    }
+
+    /** Returns the longest step of the clock that skips no late reply. */
+    long stepMaxMs()
+    {
+        return late.isEmpty() ? Long.MAX_VALUE : late.element().dueMs - nowMs;
+    }
+
+    /** Replaces the nodes, and sends the new list to each player. */
+    void locate(final List<String> newRegions)
+    {
+        regions = newRegions;
+        List.copyOf(byId.values()).stream().filter((it) -> it.heartbeatMs > 0).forEach((it) -> answer(it, listFor(it)));
+    }
+
+    private Phrase listFor(final NodeSocket socket)
+    {
+        final StringBuilder text = new StringBuilder("SessionNodes senderNodeId=" + socket.nodeId + " nodes=");
+        for (int id = 1; id <= (regions.isEmpty() ? NODES_WITHOUT_REGIONS : regions.size()); id++)
+        {
+            text.append("[nodeId=# tcpPort=700# webSocketPort=700# host=127.0.0.1]".replace("#", "" + id));
+        }
+        for (int id = 1; id <= regions.size(); id++)
+        {
+            text.append(id == 1 ? " regions=" : "").append("[nodeId=" + id + " region=" + regions.get(id - 1) + "]");
+        }
+        return Phrase.parse(text.toString());
+    }
+
+    void lag(final int nodeId, final int ms)
+    {
+        lagsMs.put(nodeId, ms);
     }
 
     /** Names the oldest socket without a name. */
@@ -110,6 +149,11 @@ final class ScriptedNodes
     {
         nowMs += ms;
         execute("advance " + ms);
+        while (stepMaxMs() <= 0)
+        {
+            final LateReply reply = late.remove();
+            answer(reply.socket, reply.message);
+        }
         for (final NodeSocket socket : List.copyOf(byId.values()))
         {
             if (!socket.isEnded && socket.heartbeatMs > 0 && nowMs - socket.receivedMs > socket.heartbeatMs)
@@ -152,9 +196,10 @@ final class ScriptedNodes
                 Phrase.require(socket == null && line.word(2).matches("\\d{1,5}"), "it needs a new socket and a port");
                 final NodeSocket added = new NodeSocket();
                 added.id = line.word(1);
+                added.nodeId = Integer.parseInt(line.word(2)) - PORT_BASE;
                 byId.put(added.id, added);
                 unnamed.add(added);
-                observer.accept(Phrase.of("?", "connects", "" + (Integer.parseInt(line.word(2)) - PORT_BASE)));
+                observer.accept(Phrase.of("?", "connects", "" + added.nodeId));
             }
             case "close" ->
             {
@@ -185,11 +230,14 @@ final class ScriptedNodes
         }
         if (message.word(0).equals("CheckIn"))
         {
-            answers.add(() -> answer(socket, NODES));
+            answers.add(() -> answer(socket, listFor(socket)));
         }
         else if (message.word(0).equals("PlayerHeartbeat"))
         {
-            answers.add(() -> answer(socket, new Phrase(List.of("SessionHeartbeat"), message.fields())));
+            final Phrase reply = new Phrase(List.of("SessionHeartbeat"), message.fields());
+            final int lagMs = lagsMs.getOrDefault(socket.nodeId, 0);
+            answers.add(lagMs == 0 ? () -> answer(socket, reply) :
+                () -> late.add(new LateReply(nowMs + lagMs, socket, reply)));
         }
     }
 

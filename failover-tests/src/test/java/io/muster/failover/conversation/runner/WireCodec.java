@@ -95,7 +95,7 @@ record WireCodec(WireSchema schema)
         }
     }
 
-    private static Map<String, Object> read(final ByteBuffer in, final WireSchema.WireBlock block, final int length)
+    private Map<String, Object> read(final ByteBuffer in, final WireSchema.WireBlock block, final int length)
     {
         Phrase.require(length == block.length(), "the blockLength of " + block.name() + " is " + block.length());
         final Map<String, Object> fields = new LinkedHashMap<>();
@@ -106,7 +106,12 @@ record WireCodec(WireSchema schema)
             fields.put(group.name(), new Phrase.Group(IntStream.range(0, in.getChar())
                 .mapToObj((i) -> new Phrase(List.of(), read(in, group, entryLength))).toList()));
         }
-        block.data().forEach((it) -> fields.put(it.name(), it.decode(take(in, in.getChar()))));
+        for (final WireField data : block.data())
+        {
+            final byte[] value = take(in, in.getChar());
+            final boolean isMessage = block.name().equals("SubmitTicket") && value.length > 0;
+            fields.put(data.name(), isMessage ? decode(value) : data.decode(value));
+        }
         return fields;
     }
 
