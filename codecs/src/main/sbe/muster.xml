@@ -1415,7 +1415,7 @@
     <sbe:message name="CommandsWanted" id="73" semanticType="master>node" description="A batch that began after this command was refused; the node sends its commands again from here">
         <field name="commandSeq" id="1" type="int64"/>
     </sbe:message>
-    <sbe:message name="CommandsHeld" id="930" semanticType="master>node" sinceVersion="6" description="The feed has no room for a command. The node keeps it and all later commands, and sends them again">
+    <sbe:message name="CommandsHeld" id="930" semanticType="master>node" sinceVersion="6" description="The feed has no room for a command, or the region of the node is still returning from a cut. The node keeps it and all later commands, and sends them again">
         <field name="commandSeq" id="1" type="int64" description="The first command that was not applied"/>
         <field name="retryMs" id="2" type="int32" description="The pause before the next attempt"/>
     </sbe:message>
@@ -5266,6 +5266,7 @@
     <sbe:message name="RegionRecord" id="1102" semanticType="master>master" sinceVersion="7" description="The last SetRegion of a node">
         <field name="nodeId" id="1" type="int64"/>
         <field name="regionHash" id="2" type="int64" description="As in NodeRecord"/>
+        <field name="heldUntilMs" id="5" type="int64" description="The time until which the commands of the node may wait for its region; -1 from its suspension until its next command"/>
         <field name="nextHashes" id="3" type="RegionHashes" description="Of the next regions, padded with zeros"/>
         <field name="name" id="4" type="RegionName"/>
     </sbe:message>

@@ -206,8 +206,8 @@ public final class Engine
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games, samples,
             descriptions, leaderboards, mutes, matchmaking, new Crashes(directories, clock), friends, feed, stream,
             world, assets, guilds, standbys, areas, versions, regions);
-        links = new LinkReceiver(directories, new Incarnations(clock, directories.settings()), roles, commands,
-            new FeedAdmission(feed, stream, leaderboards), nodeCommands, events);
+        links = new LinkReceiver(directories, new Incarnations(clock, directories.settings()), suspensions, roles,
+            commands, new FeedAdmission(feed, stream, leaderboards), nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);
         keyCommands = new KeyCommands(users);
         levelCommands = new LevelCommands(directories);

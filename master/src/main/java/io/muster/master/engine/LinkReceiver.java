@@ -14,6 +14,7 @@ import io.muster.master.engine.event.NodeEvents;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.role.NodeRoles;
 import io.muster.master.engine.role.UnusedGameTypes;
+import io.muster.master.engine.suspension.Suspensions;
 import org.agrona.DirectBuffer;
 
 /** The master's end of all links. It applies each command of each node once and in order, and acknowledges it. */
@@ -27,6 +28,7 @@ final class LinkReceiver
     private final Incarnations incarnations;
     private final CommandDispatcher commands;
     private final FeedAdmission admission;
+    private final Suspensions suspensions;
     private final NodeRoles roles;
     private final NodeCommands nodeCommands;
     private final NodeEvents nodeEvents;
@@ -40,6 +42,7 @@ final class LinkReceiver
     LinkReceiver(
         final Directories directories,
         final Incarnations incarnations,
+        final Suspensions suspensions,
         final NodeRoles roles,
         final CommandDispatcher commands,
         final FeedAdmission admission,
@@ -49,6 +52,7 @@ final class LinkReceiver
         nodes = directories.nodes();
         unusedGameTypes = new UnusedGameTypes(directories);
         this.incarnations = incarnations;
+        this.suspensions = suspensions;
         this.roles = roles;
         this.commands = commands;
         this.admission = admission;
@@ -172,7 +176,8 @@ final class LinkReceiver
     private void applyFrom(final long nextSeq, final Node node)
     {
         final long lastEventSeq = node.outbox().lastSeq();
-        final long lastSeq = admission.lastAdmitted(node, batch);
+        final boolean isReturning = suspensions.holdsCommands(node);
+        final long lastSeq = isReturning ? node.commandSeq() : admission.lastAdmitted(node, batch);
         node.setCommandSeq(lastSeq);
 
         batch.rewind();
@@ -190,7 +195,7 @@ final class LinkReceiver
         if (node.isUp() && lastSeq < batch.lastCommandSeq())
         {
             node.setGapReported();
-            nodeEvents.commandsHeld(node, admission.retryMs());
+            nodeEvents.commandsHeld(node, isReturning ? Suspensions.RETRY_MS : admission.retryMs());
             nodeCommands.declareOverflowedDown();
         }
         else if (node.isUp() && node.outbox().lastSeq() == lastEventSeq)

@@ -4,6 +4,7 @@ import io.muster.codecs.AccountRevokedDecoder;
 import io.muster.codecs.ArrivalKind;
 import io.muster.codecs.CollectionDeclaredDecoder;
 import io.muster.codecs.CommandsAppliedDecoder;
+import io.muster.codecs.CommandsHeldDecoder;
 import io.muster.codecs.CommandsWantedDecoder;
 import io.muster.codecs.EndInstanceDecoder;
 import io.muster.codecs.HandOverDecoder;
@@ -106,6 +107,7 @@ public final class EventText
             case AccountRevokedDecoder.TEMPLATE_ID -> "AccountRevoked " +
                 new AccountRevokedDecoder().wrapAndApplyHeader(buffer, offset, HEADER).commandId();
             case VersionListedDecoder.TEMPLATE_ID -> "VersionListed";
+            case CommandsHeldDecoder.TEMPLATE_ID -> "CommandsHeld";
             case NodeSuspendedDecoder.TEMPLATE_ID -> "NodeSuspended";
             case NodeLocatedDecoder.TEMPLATE_ID -> "NodeLocated";
             default -> throw new AssertionError("template id " + HEADER.templateId());

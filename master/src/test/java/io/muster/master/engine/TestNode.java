@@ -107,6 +107,13 @@ public final class TestNode
         return log.apply(batch);
     }
 
+    /** Sends a command again under the number of the last command. */
+    public ApplyResult sendAgain(final Consumer<BatchBuilder> command)
+    {
+        commandSeq--;
+        return send(command);
+    }
+
     /** Sends the next commands. If the master refuses the batch, later commands take their numbers. */
     void sendOrDrop(final Consumer<BatchBuilder> commands)
     {

@@ -31,7 +31,7 @@ public final class RegionDirectory
         new TableDefinition("regions", RegionRecordDecoder.TEMPLATE_ID, RegionRecordDecoder.BLOCK_LENGTH)
         .limit(EngineSettings.NODES_MAX)
         .neverWarns()
-        .recordBytes(152)
+        .recordBytes(160)
         .firstLevel(Capability.REGIONS.level());
 
     private static final Field ID = REGIONS.id("node", RegionRecordDecoder.nodeIdEncodingOffset(), Long.BYTES);
@@ -39,6 +39,8 @@ public final class RegionDirectory
         REGIONS.text("region", RegionRecordDecoder.nameEncodingOffset(), RegionRecordDecoder.nameLength());
     private static final Field HASH =
         REGIONS.internal("hash", RegionRecordDecoder.regionHashEncodingOffset(), Long.BYTES);
+    private static final Field HELD_UNTIL_MS =
+        REGIONS.internal("held-until-ms", RegionRecordDecoder.heldUntilMsEncodingOffset(), Long.BYTES);
     private static final List<Field> NEXT = IntStream.range(0, NEXT_MAX).mapToObj((i) -> REGIONS.internal(
         "next" + i, RegionRecordDecoder.nextHashesEncodingOffset() + i * Long.BYTES, Long.BYTES)).toList();
 
@@ -75,6 +77,21 @@ public final class RegionDirectory
     public void setNext(final Node node, final int rank, final long region)
     {
         slab.put(node.slot(), NEXT.get(rank), region);
+    }
+
+    /** Returns the time until which the commands of a node may wait for the other nodes of its region, or 0. */
+    public long heldUntilMs(final Node node)
+    {
+        return slab.isLive(node.slot()) ? slab.get(node.slot(), HELD_UNTIL_MS) : 0;
+    }
+
+    /** Does nothing for a node without a region. */
+    public void setHeldUntilMs(final Node node, final long untilMs)
+    {
+        if (slab.isLive(node.slot()))
+        {
+            slab.put(node.slot(), HELD_UNTIL_MS, untilMs);
+        }
     }
 
     public void remove(final Node node)

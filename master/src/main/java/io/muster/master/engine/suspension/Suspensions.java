@@ -31,6 +31,11 @@ import java.util.function.IntConsumer;
  */
 public final class Suspensions implements Feature
 {
+    /** The pause of a node whose commands wait for its region. */
+    public static final int RETRY_MS = 200;
+
+    private static final long UNTIL_NEXT_COMMAND = -1;
+
     private final NodeSuspendedEncoder nodeSuspended = new NodeSuspendedEncoder();
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
@@ -69,8 +74,34 @@ public final class Suspensions implements Feature
         if (isKept)
         {
             suspend(node);
+            regions.setHeldUntilMs(node, node.isStopped() ? 0 : UNTIL_NEXT_COMMAND);
         }
         return isKept;
+    }
+
+    /**
+     * True if the commands of a node that is back must wait, for at most a lease.
+     * <p>
+     * The nodes of a region return one by one. A transfer that a game has requested during the cut would be refused
+     * while its nodes are suspended, and a new room would start in another region. So game nodes resume first, then
+     * session nodes apply their commands and resume, and the commands of game nodes come last.
+     */
+    public boolean holdsCommands(final Node from)
+    {
+        if (regions.heldUntilMs(from) == UNTIL_NEXT_COMMAND)
+        {
+            regions.setHeldUntilMs(from, clock.nowMs() + settings.inForce().leaseMs());
+        }
+        final boolean mayWait = clock.nowMs() < regions.heldUntilMs(from);
+        for (Node node = mayWait ? nodes.first() : null; node != null; node = nodes.next(node))
+        {
+            if (node.isSuspended() && !node.isStopped() && regions.of(node) == regions.of(from) &&
+                (node.kind() == NodeKind.GAME || from.kind() == NodeKind.GAME))
+            {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Suspends a node before its lease expires, since a standby has taken over from it. */

@@ -36,14 +36,41 @@ class CutRegionTest
         fixture.cut(US, 22_000);
         assertTrue(fixture.node(US).isUp() && fixture.node(22).isUp());
 
+        fixture.cut(0, 500);
         fixture.setRegion(US, US, true);
-        for (int i = 0; i < 30; i++)
-        {
-            fixture.cut(0, 1_000);
-        }
+        fixture.cut(0, 30_000);
         assertEquals(SEATED_THERE, users());
         fixture.create(US, false);
         assertEquals(List.of(12, 22), fixture.nodesOfInstances());
+    }
+
+    @Test
+    void shouldHoldTheCommandsOfAGameNodeUntilItsRegionIsBack()
+    {
+        fixture.cut(US, 8_000);
+        fixture.node(12).send((it) -> it.ended(1));
+        fixture.cut(0, 500);
+        fixture.node(12).sendAgain((it) -> it.ended(1));
+        assertEquals(SEATED_THERE, users());
+
+        fixture.setRegion(US, US, true);
+        fixture.node(12).sendAgain((it) -> it.ended(1));
+        assertEquals(List.of(), fixture.nodesOfInstances());
+    }
+
+    @Test
+    void shouldHoldCommandsForAtMostALease()
+    {
+        fixture.cut(US, 8_000);
+        fixture.node(12).send((it) -> it.ended(1));
+        for (int i = 0; i < 3; i++)
+        {
+            assertEquals(List.of(12), fixture.nodesOfInstances());
+            fixture.cut(US, 1_000);
+            fixture.node(12).sendAgain((it) -> it.ended(1));
+        }
+
+        assertEquals(List.of(), fixture.nodesOfInstances());
     }
 
     @Test
@@ -72,7 +99,6 @@ class CutRegionTest
     {
         fixture.cut(US, 5_000);
         fixture.node(EU).send((it) -> it.resume(70, 1, 0));
-        fixture.node(US).heartbeat();
         fixture.cut(0, 1_000);
 
         fixture.node(US).send((it) -> it.resume(71, 1, 0));
