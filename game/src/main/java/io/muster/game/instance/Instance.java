@@ -535,7 +535,7 @@ public final class Instance implements InstanceAccounts.JoinListener
             if (newTick % type.ticksPerSecond() == 0 && runner.stage().featureLevel() >= 6)
             {
                 findAbsent(nowNs);
-                if (closing.mayWait() && host.counters().masterLate.get() != 0)
+                if ((closing.mayWait() || runner.isEnding()) && host.counters().masterLate.get() != 0)
                 {
                     restartWaits(nowNs);
                 }
@@ -567,11 +567,12 @@ public final class Instance implements InstanceAccounts.JoinListener
         applyEffects(nowNs);
     }
 
-    /** Without the master, no player can come back for its last outputs. */
+    /** Without the master, no player can come back for its last outputs, and no transfer gets its reply. */
     void restartWaits(final long nowNs)
     {
         step(StepKind.MASTER_LATE, 0, 0, "", nowNs);
         closing.restartWaits(nowNs);
+        departures.requests.restartWait(runner.stage().tick());
     }
 
     /** A clock that is behind, as after a restart, jumps. A clock that is ahead stands still, and never goes back. */

@@ -86,6 +86,12 @@ final class OpenRequests
         endTick = endTick == NOT_ENDED ? tick : endTick;
     }
 
+    /** Gives a game that has ended its whole time again. */
+    void restartWait(final long tick)
+    {
+        endTick = endTick == NOT_ENDED ? NOT_ENDED : tick;
+    }
+
     /**
      * True if a game that has ended shall still wait for a reply. A game without the edition that sends no group
      * expects no call between its end and {@code terminate}: it could pay a player at the end, and again in

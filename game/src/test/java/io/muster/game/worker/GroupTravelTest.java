@@ -302,6 +302,21 @@ class GroupTravelTest
     }
 
     @Test
+    void shouldNotCountTheTimeWithoutAMasterTowardsTheThirtySeconds()
+    {
+        start("ada");
+        worker.input("home end");
+        worker.node.counted.masterLate.set(1);
+        worker.node.advance(50_000);
+        worker.node.counted.masterLate.set(0);
+
+        worker.node.stall(28_000);
+        assertEquals(List.of(), game.take());
+        worker.node.stall(3_000);
+        assertEquals(List.of("terminate"), game.take());
+    }
+
+    @Test
     void shouldRefuseAGroupAndEndAtOnceBelowLevelSeven()
     {
         worker.node.startAtLevel(6, 1, "portal");

@@ -33,6 +33,8 @@ public final class RegionCut implements StoreFault
     private static final int MTU = 1_450;
     private static final List<Integer> CUTS_S = List.of(1, 8, 50);
     private static final long INPUT_WAIT_MS_MAX = 250;
+    /** The time after a cut in which the inputs still count. */
+    private static final long RETURN_MS = 10_000;
     private static final long TIMEOUT_S = 120;
     private static final int FAR = 2;
 
@@ -132,6 +134,8 @@ public final class RegionCut implements StoreFault
             link.set("loss=1");
             Await.delay(TimeUnit.SECONDS.toMillis(seconds));
             connect(cluster);
+            Await.delay(RETURN_MS);
+            cluster.startPhase(FaultPhase.UNDEFINED);
             project.awaitRounds("after the cut of " + seconds + " s");
             requireAllFar(cluster, "after the cut of " + seconds + " s");
         }
@@ -146,7 +150,8 @@ public final class RegionCut implements StoreFault
 
     private static void connect(final FaultyCluster cluster)
     {
-        cluster.network().emulator().set("delay=" + ROUND_TRIP_MS / 2 + " loss=" + LOSS_PERCENT / 100.0 + " mtu=" + MTU);
+        cluster.network().emulator()
+            .set("delay=" + ROUND_TRIP_MS / 2 + " loss=" + LOSS_PERCENT / 100.0 + " mtu=" + MTU);
     }
 
     private static void requireAllFar(final FaultyCluster cluster, final String when)
