@@ -74,6 +74,11 @@
         </file>
         <file>
             <source>${project.basedir}/systemd/10-shared.conf</source>
+            <outputDirectory>systemd/muster-joined.service.d</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
+            <source>${project.basedir}/systemd/10-shared.conf</source>
             <outputDirectory>systemd/muster-match@.service.d</outputDirectory>
             <fileMode>0644</fileMode>
         </file>

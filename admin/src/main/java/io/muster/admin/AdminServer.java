@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.admin.access.Authenticator;
 import io.muster.admin.access.RequestCredentials;
 import io.muster.admin.access.TokenFile;
+import io.muster.admin.join.Admissions;
 import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.admin.web.ConsoleFiles;
 import io.muster.node.alert.NodeAlerts;
@@ -100,8 +101,10 @@ public final class AdminServer implements AutoCloseable
             final RequestCredentials credentials =
                 new RequestCredentials(new Authenticator(settings.tokenFile(), tokens, clock));
             final AuditLog audit = new AuditLog(auditOut);
+            final JoinPort joins =
+                new JoinPort(vertx, settings, new Admissions(monitor::cluster, settings.joinSecrets(), clock), audit);
             final Router router = new ApiRouter(vertx, audit, credentials,
-                new ApiHandlers(cluster, tokens, settings, monitor, clock, scratchRoom),
+                new ApiHandlers(cluster, tokens, joins, settings, monitor, clock, scratchRoom),
                 new EventStreams(vertx, cluster, monitor)).router(contract);
             final ConsoleFiles files = new ConsoleFiles();
             final BackupWatch backups =
@@ -150,7 +153,7 @@ public final class AdminServer implements AutoCloseable
             .setKeyCertOptions(keysOrNull);
     }
 
-    private static <T> T await(final Future<T> future)
+    static <T> T await(final Future<T> future)
     {
         try
         {

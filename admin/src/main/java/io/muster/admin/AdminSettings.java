@@ -1,5 +1,6 @@
 package io.muster.admin;
 
+import io.muster.admin.join.JoinSecrets;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.MasterMembers;
 import io.muster.node.settings.Settings;
@@ -22,7 +23,7 @@ import java.net.UnknownHostException;
 public record AdminSettings(
     String host, int port, String tokenFile, String tokensFile, String tlsCertFile, String tlsKeyFile,
     int changesPerMinute, MasterMembers masters, String statusTokenFile, String hostsFile, boolean areDrillsAllowed,
-    String dataDir, String gameJars, String backupDir, String timelineFile)
+    String dataDir, String gameJars, String backupDir, String timelineFile, JoinSecrets joinSecrets)
 {
     private static final int PORT_MAX = 65_535;
     private static final int CHANGES = 120;
@@ -51,7 +52,8 @@ public record AdminSettings(
             settings.jars("admin.gameJars",
                 "comma-separated jars with which the web console replays an instance whose capture lacks its version"),
             settings.text("admin.backupDir", "backups", "has the backups for the web console and for /metrics"),
-            settings.text("admin.timelineFile", "", "keeps the timeline across restarts; empty: only in memory"));
+            settings.text("admin.timelineFile", "", "keeps the timeline across restarts; empty: only in memory"),
+            JoinSecrets.of(settings));
         settings.require(read.tlsCertFile.isEmpty() == read.tlsKeyFile.isEmpty(),
             "admin.tlsCertFile and admin.tlsKeyFile are given together or not at all");
         if (!read.isEncrypted() && !isLoopback(read.host))

@@ -39,12 +39,15 @@ final class ApiHandlers
     private final RecordReads records;
     private final OperationCalls operations;
     private final TokenCalls tokens;
+    private final JoinPort joins;
     private final WorldEndpoints world;
     private final VersionCalls versions;
 
-    ApiHandlers(final LocalCluster masters, final TokenFile tokenFile, final AdminSettings settings,
-        final ClusterMonitor monitor, final NanoClock clock, final LongUnaryOperator scratchRoom)
+    ApiHandlers(final LocalCluster masters, final TokenFile tokenFile, final JoinPort joins,
+        final AdminSettings settings, final ClusterMonitor monitor, final NanoClock clock,
+        final LongUnaryOperator scratchRoom)
     {
+        this.joins = joins;
         this.settings = settings;
         this.monitor = monitor;
         this.clock = clock;
@@ -109,6 +112,7 @@ final class ApiHandlers
             case "listTokens" -> (request) -> tokens.list();
             case "createToken" -> tokens::create;
             case "revokeToken" -> tokens::revoke;
+            case "createJoinToken" -> joins::createToken;
             case "getCaller" -> this::caller;
             case "checkOperation" -> (request) -> operations.check(request, model.getJsonObject("x-kind-needs"));
             case "addShard" -> world::addShard;

@@ -431,6 +431,35 @@ paths:
           description: The result.
           content: {application/json: {schema: {$ref: "#/components/schemas/Token"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/join-tokens:
+    post:
+      operationId: createJoinToken
+      summary: Creates a token with which one machine joins a region as a front node. Only this reply contains it.
+      description: |
+        `./muster join TOKEN` exchanges the token for the secrets of the cluster, at a port of this admin process in the
+        private network. The token ends with that process.
+      x-role: admin
+      parameters:
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [region]
+              properties:
+                region: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}
+                expiresMinutes: {type: integer, minimum: 1, maximum: 1440, default: 15}
+                reason: {type: string, maxLength: 160, pattern: "^[^\\x00-\\x1f]*$"}
+            examples:
+              region: {value: {region: us-east}}
+      responses:
+        "201":
+          description: Created.
+          content: {application/json: {schema: {$ref: "#/components/schemas/JoinToken"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/events:
     get:
       operationId: streamEvents
@@ -2648,6 +2677,19 @@ components:
         createdMs: {type: integer, format: int64}
         expiresMs: {type: integer, format: int64}
         token: {type: string}
+    JoinToken:
+      type: object
+      description: A token for one join.
+      required: [id, token]
+      properties:
+        id: {type: string, description: Names the token in the audit.}
+        region: {type: string}
+        expiresMs: {type: integer, format: int64}
+        token: {type: string, description: "The argument of `./muster join`, with the address of the cluster."}
+        certificateNames:
+          type: array
+          description: A machine whose session.playerHost matches one of these receives the certificate for players.
+          items: {type: string}
     Setting:
       type: object
       description: A setting of the cluster or of a process.
@@ -2752,6 +2794,7 @@ components:
         playEndpoint: {type: string}
         playerHost: {type: string}
         webSocketUrl: {type: string}
+        joined: {type: boolean, description: True for a node of a joined machine. No host agent starts or stops it.}
     Alert:
       type: object
       description: A problem that needs an operator.

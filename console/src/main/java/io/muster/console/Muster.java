@@ -167,9 +167,9 @@ public final class Muster implements Runnable
     {
         final CommandLine command = ex.getCommandLine();
         final PrintWriter err = command.getErr();
-        // The parser quotes an argument that it cannot place, which may be a URL with a password.
+        // The parser quotes an argument that it cannot place, which may be a URL with a password, or a token.
         err.println(ErrorCode.OPTION_INVALID.exception(
-            ex.getMessage().replaceAll("(?i)(?<=://)\\S*(?=@)|(?<=password=)\\S*", "***")).report());
+            ex.getMessage().replaceAll("(?i)(?<=://)\\S*(?=@)|(?<=password=|msj_)\\S*", "***")).report());
         UnmatchedArgumentException.printSuggestions(ex, err);
         err.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
         return ErrorCode.OPTION_INVALID.exitStatus();

@@ -171,6 +171,8 @@ final class ServerSettings
             "admin.gameJars", jars,
             "master.members", plan.settings(ProcessKind.MASTER).get("master.members"),
             "node.statusTokenFile", plan.statusTokenFile().toString()));
+        Stream.of("node.clusterKeyFile", "session.keyFile")
+            .forEach((secret) -> fixed.put(secret, plan.settings(ProcessKind.SESSION).get(secret)));
         rejectGiven(fixed);
         final Map<String, String> ofAdmin = new HashMap<>(defaults);
         ofAdmin.put("admin.hostsFile", HostsFile.in(plan.data()).toString());

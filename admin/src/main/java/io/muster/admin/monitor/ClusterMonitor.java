@@ -46,6 +46,7 @@ public final class ClusterMonitor implements AutoCloseable
     private final Timeline timeline;
     private final NodeAlerts own;
     private final boolean isInServer;
+    private LocalCluster listed;
     private boolean hasHostAgents;
 
     /**
@@ -64,6 +65,7 @@ public final class ClusterMonitor implements AutoCloseable
         this.own = own;
         this.isInServer = isInServer;
         this.masters = masters;
+        listed = masters;
         cluster = new AtomicReference<>(masters);
         this.hostsFile = hostsFile;
         timeline = new Timeline(new TimelineFile(timelineFile), isInServer);
@@ -137,7 +139,9 @@ public final class ClusterMonitor implements AutoCloseable
             if (seconds <= 1 || seconds % UNWATCHED_INTERVAL_S == 0)
             {
                 readHostsFile();
-                onReading(reader.read(cluster()));
+                final ClusterReading now = reader.read(listed);
+                cluster.set(reader.withJoined(listed));
+                onReading(now);
             }
         }
         catch (final RuntimeException ex)
@@ -160,7 +164,8 @@ public final class ClusterMonitor implements AutoCloseable
         try
         {
             final HostsFile hosts = HostsFile.read(Path.of(hostsFile));
-            cluster.set(hosts.cluster());
+            listed = hosts.cluster();
+            cluster.set(reader.withJoined(listed));
             hasHostAgents = hosts.hasAgents();
             own.set(AlertKind.HOSTS_FILE, null);
         }

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.error.CodedException;
 import io.muster.operations.find.Records;
 import io.muster.operations.find.Replicas;
+import io.muster.operations.join.JoinedNodes;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeSpec;
 import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
 
@@ -15,11 +17,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads all status pages at once, so that a silent process does not make the values of the others old. */
@@ -43,24 +47,42 @@ final class ClusterReader implements AutoCloseable
         this.counts = counts;
     }
 
-    ClusterReading read(final LocalCluster cluster)
+    /** Returns a cluster with the joined nodes of the latest reading. */
+    LocalCluster withJoined(final LocalCluster listed)
+    {
+        return JoinedNodes.addTo(listed, rows);
+    }
+
+    ClusterReading read(final LocalCluster listed)
     {
         final long nowMs = System.currentTimeMillis();
-        final Map<LocalNode, JsonNode> pages = new ConcurrentHashMap<>();
+        final Map<NodeSpec, JsonNode> pages = new ConcurrentHashMap<>();
         final Map<String, BucketCounts> latencies = new ConcurrentHashMap<>();
-        cluster.nodes().stream().map((node) -> CompletableFuture.runAsync(() ->
+        final List<LocalNode> known = withJoined(listed).nodes();
+        readPages(listed, known, pages, latencies);
+        readRecords(new Replicas(listed, listed.nodes(ProcessKind.MASTER).stream()
+            .filter((master) -> pages.containsKey(master.spec()))
+            .sorted(Comparator.comparingLong((master) -> -pages.get(master.spec()).path(NodeStatus.POSITION).asLong()))
+            .toList()));
+        // The records may name machines that have joined since the last reading.
+        final LocalCluster all = withJoined(listed);
+        final Set<NodeSpec> asked = known.stream().map(LocalNode::spec).collect(Collectors.toSet());
+        readPages(all, all.nodes().stream().filter((node) -> !asked.contains(node.spec())).toList(), pages, latencies);
+        return new ClusterReading(nowMs, processes(all, pages), latencies, operations, crashes, lone);
+    }
+
+    private void readPages(final LocalCluster cluster, final List<LocalNode> nodes, final Map<NodeSpec, JsonNode> pages,
+        final Map<String, BucketCounts> latencies)
+    {
+        nodes.stream().map((node) -> CompletableFuture.runAsync(() ->
         {
-            cluster.page(node, "/status").ifPresent((page) -> pages.put(node, page));
-            if (pages.containsKey(node) && node.spec().kind() == ProcessKind.SESSION)
+            cluster.page(node, "/status").ifPresent((page) -> pages.put(node.spec(), page));
+            if (pages.containsKey(node.spec()) && node.spec().kind() == ProcessKind.SESSION)
             {
                 cluster.text(node, "/metrics").ifPresent(
                     (page) -> latencies.put(node.name(), BucketCounts.parse(page, "muster_control_seconds")));
             }
         }, threads)).toList().forEach(CompletableFuture::join);
-        readRecords(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER).stream().filter(pages::containsKey)
-            .sorted(Comparator.comparingLong((master) -> -pages.get(master).path(NodeStatus.POSITION).asLong()))
-                .toList()));
-        return new ClusterReading(nowMs, processes(cluster, pages), latencies, operations, crashes, lone);
     }
 
     private void readRecords(final Replicas replicas)
@@ -89,7 +111,7 @@ final class ClusterReader implements AutoCloseable
         }
     }
 
-    private List<ProcessReading> processes(final LocalCluster cluster, final Map<LocalNode, JsonNode> pages)
+    private List<ProcessReading> processes(final LocalCluster cluster, final Map<NodeSpec, JsonNode> pages)
     {
         final JsonNode missing = MissingNode.getInstance();
         final Map<Integer, JsonNode> unlisted = new TreeMap<>();
@@ -99,9 +121,10 @@ final class ClusterReader implements AutoCloseable
         {
             final JsonNode row = node.spec().kind() == ProcessKind.MASTER ? null : unlisted.remove(node.spec()
                 .nodeId());
-            all.add(new ProcessReading(node.name(), node.spec().kind().word(), pages.getOrDefault(node, missing),
-                row == null ? missing : row, true));
+            all.add(new ProcessReading(node.name(), node.spec().kind().word(),
+                pages.getOrDefault(node.spec(), missing), row == null ? missing : row, true));
         }
+        unlisted.values().removeIf(JoinedNodes::isRetired);
         unlisted.forEach((id, row) -> all.add(new ProcessReading("node-" + id, row.path("kind").asText(), missing, row,
             false)));
         return all;

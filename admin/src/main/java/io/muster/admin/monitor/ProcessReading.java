@@ -3,6 +3,7 @@ package io.muster.admin.monitor;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.operations.join.JoinedNodes;
 
 import java.util.regex.Pattern;
 
@@ -68,6 +69,7 @@ record ProcessReading(String name, String kind, JsonNode status, JsonNode row, b
     {
         final ObjectNode json = JsonNodeFactory.instance.objectNode();
         row.properties().forEach((column) -> json.set(column.getKey(), column.getValue()));
+        JoinedNodes.of(row).ifPresent((node) -> json.put("joined", true));
         final ObjectNode shown = json.put("name", name).put("kind", kind).put("build", build())
             .put("state", isDrained && state().equals("draining") ? "drained" : state()).putObject("status");
         status.properties().stream().filter((value) -> SHOWN.matcher(value.getKey()).matches())

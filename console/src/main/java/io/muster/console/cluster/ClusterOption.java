@@ -10,6 +10,7 @@ import io.muster.operations.cluster.AdminClient;
 import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.DirectCluster;
 import io.muster.operations.cluster.RemoteCluster;
+import io.muster.operations.join.JoinedNodes;
 import io.muster.operations.local.BackgroundCluster;
 import io.muster.operations.local.HostsFile;
 import io.muster.operations.local.LocalCluster;
@@ -28,8 +29,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -136,10 +139,18 @@ public final class ClusterOption
         }
         if (hosts == null && config != null)
         {
-            return new DirectCluster(MasterPages.of(config).cluster(), () -> hostsFile().cluster(), notice());
+            return new DirectCluster(
+                MasterPages.of(config).cluster(), withJoined(() -> hostsFile().cluster()), notice());
         }
         final LocalCluster all = hosts == null ? BackgroundCluster.find(dataOption.data) : hostsFile().cluster();
-        return new DirectCluster(all, () -> all, notice());
+        return new DirectCluster(all, withJoined(() -> all), notice());
+    }
+
+    /** Asks the masters for the joined machines once, and only if a command needs more than the masters. */
+    private static Supplier<LocalCluster> withJoined(final Supplier<LocalCluster> listed)
+    {
+        final AtomicReference<LocalCluster> all = new AtomicReference<>();
+        return () -> all.updateAndGet((known) -> known == null ? JoinedNodes.addTo(listed.get()) : known);
     }
 
     /** Returns the data directory of {@code up}, or empty if another way names the cluster. */

@@ -16,7 +16,7 @@ public enum CommandGroup
     AUTHORS("Make a game", "new dev generate bots crashes replay log update"),
     RELEASES("Release a game", "deploy versions rollback config"),
     TRIALS("Try Muster on this machine", "demo up down realm cache-classes"),
-    PROCESSES("Run a server, or a process of a cluster", "serve node admin host leave"),
+    PROCESSES("Run a server, or a process of a cluster", "serve node join admin host leave"),
     WATCHING("Watch a cluster", "status top find nodes instances events operations operation audit"),
     CHANGES("Change a cluster",
         "settings start stop restart drain move promote demote replace roll upgrade token"),
@@ -29,7 +29,8 @@ public enum CommandGroup
 
     /** These send signals, or keep the data of a production server. */
     private static final List<String> NOT_FOR_WINDOWS =
-        List.of("demo up down cache-classes serve node admin host leave backup restore bench drill record".split(" "));
+        List.of("demo up down cache-classes serve node join admin host leave backup restore bench drill record"
+            .split(" "));
 
     private final String heading;
     private final List<String> commands;

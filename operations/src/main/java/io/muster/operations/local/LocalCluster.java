@@ -43,7 +43,7 @@ public final class LocalCluster implements AutoCloseable
     private final List<LocalNode> nodes;
     private final StatusClient statusClient;
     private final Thread hook = new Thread(this::cleanUp, "kill-nodes");
-    private final AtomicLong readPosition = new AtomicLong();
+    private AtomicLong readPosition = new AtomicLong();
     private boolean retainsFiles;
 
     /**
@@ -174,6 +174,23 @@ public final class LocalCluster implements AutoCloseable
     public List<LocalNode> nodes()
     {
         return nodes;
+    }
+
+    /** Returns this cluster with further nodes on other machines. The nodes of a kind stay together. */
+    public LocalCluster with(final List<NodeSpec> further)
+    {
+        return further.isEmpty() ? this : new LocalCluster(this,
+            Stream.concat(nodes.stream(), further.stream().map(LocalNode::elsewhere))
+                .sorted(Comparator.comparing((node) -> node.spec().kind())).toList());
+    }
+
+    private LocalCluster(final LocalCluster base, final List<LocalNode> nodes)
+    {
+        plan = base.plan;
+        endsWithParent = base.endsWithParent;
+        this.nodes = nodes;
+        statusClient = base.statusClient;
+        readPosition = base.readPosition;
     }
 
     /** Returns one node of each process. */

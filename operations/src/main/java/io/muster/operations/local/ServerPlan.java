@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Preflight;
 import io.muster.node.settings.MasterMembers;
 import io.muster.node.settings.Settings;
 import io.muster.operations.host.ClusterFile;
@@ -164,7 +165,7 @@ public final class ServerPlan
      */
     public void write(final Settings master, final Settings admin, final String url) throws IOException
     {
-        new NodeConfigWriter(plan).writeShared(serverCount() > 1);
+        new NodeConfigWriter(plan).writeShared(serverCount() > 1 || !Preflight.isLoopback(all.get(0).host()));
         NodeConfigWriter.writeSecret(adminTokenFile());
         write(node(ProcessKind.MASTER).config(), master);
         write(HostsFile.in(data()).resolveSibling("admin.conf"), admin);

@@ -25,7 +25,7 @@ export function isOffered(action, target)
 {
     if (['start', 'stop', 'restart', 'replace', 'replaceMaster', 'drill'].includes(action))
     {
-        return !world.cluster.isServer;
+        return !world.cluster.isServer && !processOf(target)?.joined;
     }
     return ['promote', 'demote'].includes(action) ? masters().length > 1 :
         action !== 'drain' || !isLoneServer() || hasPeer(target);

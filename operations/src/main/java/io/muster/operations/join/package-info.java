@@ -1,0 +1,5 @@
+/**
+ * Joins a machine to a running cluster as a front node: the token, the sealed exchange with the admin process, the
+ * files of the machine, and the ids by which commands find its nodes. The classes have no shared state.
+ */
+package io.muster.operations.join;
