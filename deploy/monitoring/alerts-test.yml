@@ -573,6 +573,14 @@ tests:
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
   - interval: 1m
     input_series:
+      - {series: 'muster_region_cut{cluster="good",region="us"}', values: 0x60}
+      - {series: 'muster_region_cut{cluster="bad",region="us"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterRegionCut",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
       - {series: 'muster_game_standbys_diverged_total{cluster="good"}', values: 0x60}
       - {series: 'muster_game_standbys_diverged_total{cluster="bad"}', values: 1x60}
     promql_expr_test:

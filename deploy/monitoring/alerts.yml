@@ -20,6 +20,13 @@ groups:
         annotations:
           summary: No session node or no game node is in service, so new players cannot play
           runbook: docs/operating/monitoring.md#musternonode
+      - alert: MusterRegionCut
+        expr: max by (cluster, region) (muster_region_cut) == 1
+        for: 15s
+        labels: {severity: page}
+        annotations:
+          summary: The masters receive nothing from a region, so nobody can log in there
+          runbook: docs/operating/monitoring.md#musterregioncut
       - alert: MusterNotReleased
         expr: muster_master_witness_delay_seconds > 10 and muster_master_is_leader == 1
         labels: {severity: page}

@@ -2734,6 +2734,10 @@ components:
         processes: {type: array, items: {$ref: "#/components/schemas/MonitoredProcess"}}
         operations: {type: array, items: {$ref: "#/components/schemas/Operation"}}
         alerts: {type: array, items: {$ref: "#/components/schemas/Alert"}}
+        regions:
+          type: array
+          description: Missing if no node has a region.
+          items: {$ref: "#/components/schemas/Region"}
         facts:
           type: object
           description: A line of text for each topic, such as disk, backups and certificate.
@@ -2794,7 +2798,20 @@ components:
         playEndpoint: {type: string}
         playerHost: {type: string}
         webSocketUrl: {type: string}
+        region: {type: string}
         joined: {type: boolean, description: True for a node of a joined machine. No host agent starts or stops it.}
+    Region:
+      type: object
+      description: The processes with one node.region. Those without a region have the empty name.
+      required: [name, state]
+      properties:
+        name: {type: string}
+        state: {type: string, description: "up, cut-off or stopped; unknown while no master leads."}
+        players: {type: integer, format: int64}
+        instances: {type: integer, format: int64}
+        roundTripMs: {type: number, format: double, description: To the leader from the worst node; missing if unknown.}
+        lossPercent: {type: number, format: double, description: Of the recent probes of the leader; the same.}
+        nodes: {type: array, items: {type: string}}
     Alert:
       type: object
       description: A problem that needs an operator.

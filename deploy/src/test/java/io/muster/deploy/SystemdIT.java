@@ -35,7 +35,7 @@ class SystemdIT
 
     @ParameterizedTest
     @MethodSource("units")
-    @ValueSource(strings = { "backup", "server", "front@" })
+    @ValueSource(strings = { "backup", "server", "front@", "joined" })
     void shouldHaveAValidAndRestrictedUnit(final String name) throws IOException
     {
         Execution.assumeInstalled("systemd-analyze");

@@ -66,7 +66,12 @@ record ClusterAlert(String name, String target, boolean isCritical, String text,
         alerts.addAll(ReportedAlerts.of(cluster));
         alerts.addAll(StoreAlerts.of(cluster));
         alerts.addAll(StandbyAlerts.of(cluster));
-        cluster.processes().forEach((process) -> alerts.addAll(of(cluster, process)));
+        final List<RegionReading> cut = RegionReading.of(cluster).stream().filter(RegionReading::isCutOff).toList();
+        cut.forEach((region) -> alerts.add(region.alert()));
+        // The alert of a region stands for those of its silent nodes.
+        cluster.processes().stream()
+            .filter((process) -> !process.isDown() || cut.stream().noneMatch((it) -> it.processes().contains(process)))
+            .forEach((process) -> alerts.addAll(of(cluster, process)));
         cluster.crashes().stream().filter((crash) -> crash.path("ageMs").asLong() < CRASH_SHOWN_MS)
             .map((crash) -> crash.path("game").asText()).distinct()
             .forEach((game) -> alerts.add(new ClusterAlert(AlertKind.GAME_CRASHED, "", false,

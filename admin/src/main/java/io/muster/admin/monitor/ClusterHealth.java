@@ -12,7 +12,7 @@ public final class ClusterHealth
     {
     }
 
-    /** Reads the cluster once. Returns the fields {@code alerts} and {@code facts} of {@code /v1/monitor}. */
+    /** Reads the cluster once. Returns the fields {@code alerts}, {@code regions} and {@code facts} of the monitor. */
     public static ObjectNode read(final LocalCluster cluster)
     {
         try (ClusterReader reader = new ClusterReader(new OperationCounts()))
@@ -20,6 +20,7 @@ public final class ClusterHealth
             final ClusterReading now = reader.read(cluster);
             final ObjectNode health = JSON.createObjectNode();
             health.set("alerts", JSON.valueToTree(ClusterAlert.of(now)));
+            RegionReading.addTo(health, now);
             return health.set("facts", ReportedAlerts.factsOf(now));
         }
     }

@@ -115,7 +115,7 @@ public final class ClusterMonitor implements AutoCloseable
         return timeline.events();
     }
 
-    /** Adds the metrics of operations, drains, standbys and elections. A scrape is no open console. */
+    /** Adds the metrics of operations, drains, standbys, regions and elections. A scrape is no open console. */
     public void writeTo(final MetricsText text)
     {
         operations.writeTo(text);
@@ -127,6 +127,7 @@ public final class ClusterMonitor implements AutoCloseable
         final Map<String, List<Long>> byCode = lone.get();
         (byCode.isEmpty() ? Map.of("NONE", List.of()) : byCode).forEach((code, ids) ->
             text.metric("muster_standbys_missing", help).add(ids.size(), "code", code));
+        RegionReading.writeTo(text, state.get().path("regions"));
         text.metric("muster_election_gap_seconds", "longest wait of a command in the latest election, or NaN")
             .add(timeline.electionGapMs() / 1e3);
     }
@@ -193,6 +194,7 @@ public final class ClusterMonitor implements AutoCloseable
         json.set("alerts", JSON.valueToTree(Stream.concat(ClusterAlert.of(now).stream(),
             isInServer ? Stream.empty() : ReportedAlerts.ofAdmin(own).stream()).toList()));
         json.put("isServer", isInServer && !hasHostAgents).set("facts", ReportedAlerts.factsOf(now));
+        RegionReading.addTo(json, now);
         state.set(json);
     }
 

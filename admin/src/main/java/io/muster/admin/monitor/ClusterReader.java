@@ -41,6 +41,7 @@ final class ClusterReader implements AutoCloseable
     private List<ObjectNode> operations = List.of();
     private List<ObjectNode> crashes = List.of();
     private Map<String, List<Long>> lone = Map.of();
+    private Map<Integer, String> regions = Map.of();
 
     ClusterReader(final OperationCounts counts)
     {
@@ -104,6 +105,8 @@ final class ClusterReader implements AutoCloseable
             lone = loneInstances.onReading(
                 hasPeers ? records.find("standbys", "code>0", null, LoneInstances.ROWS_MAX) : List.of(),
                 System.currentTimeMillis());
+            regions = records.all("regions", "").stream().collect(
+                Collectors.toMap((row) -> row.path("node").asInt(), (row) -> row.path("region").asText()));
         }
         catch (final CodedException ignore)
         {
@@ -116,6 +119,8 @@ final class ClusterReader implements AutoCloseable
         final JsonNode missing = MissingNode.getInstance();
         final Map<Integer, JsonNode> unlisted = new TreeMap<>();
         rows.forEach((row) -> unlisted.put(row.path("id").asInt(), row));
+        regions.forEach((id, region) ->
+            unlisted.computeIfPresent(id, (same, row) -> row.<ObjectNode>deepCopy().put("region", region)));
         final List<ProcessReading> all = new ArrayList<>();
         for (final LocalNode node : cluster.nodes())
         {

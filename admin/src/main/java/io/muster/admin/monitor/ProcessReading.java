@@ -31,6 +31,12 @@ record ProcessReading(String name, String kind, JsonNode status, JsonNode row, b
         return status.path(key).asLong();
     }
 
+    /** Returns {@code node.region}, or an empty text. The masters still have it while the node does not reply. */
+    String region()
+    {
+        return status.path("region").asText(row.path("region").asText());
+    }
+
     String build()
     {
         return (isMaster() ? status : row).path("build").asText();
@@ -69,6 +75,10 @@ record ProcessReading(String name, String kind, JsonNode status, JsonNode row, b
     {
         final ObjectNode json = JsonNodeFactory.instance.objectNode();
         row.properties().forEach((column) -> json.set(column.getKey(), column.getValue()));
+        if (!region().isEmpty())
+        {
+            json.put("region", region());
+        }
         JoinedNodes.of(row).ifPresent((node) -> json.put("joined", true));
         final ObjectNode shown = json.put("name", name).put("kind", kind).put("build", build())
             .put("state", isDrained && state().equals("draining") ? "drained" : state()).putObject("status");

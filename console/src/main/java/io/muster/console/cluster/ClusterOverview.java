@@ -39,7 +39,7 @@ public final class ClusterOverview
     private ObjectNode health(final Cluster cluster)
     {
         return cluster instanceof DirectCluster direct ? ClusterHealth.read(direct.processes()) :
-            ((ObjectNode)options.api().get("/v1/monitor")).retain("alerts", "facts");
+            ((ObjectNode)options.api().get("/v1/monitor")).retain("alerts", "regions", "facts");
     }
 
     /** A master that does not reply has only a name and a role. */

@@ -39,8 +39,8 @@ import static io.muster.node.text.PlainJson.JSON;
     header = "Show the leader and the state of all nodes.",
     description = {
         "One line per node: its role, its term and position in the log, and its numbers of nodes, users and" +
-            " instances. The lines below show the addresses for players, the disk, backups, the certificate, alerts" +
-            " and restarts. With --server it shows the same as `top --once`."
+            " instances. The lines below show the addresses for players, regions, the disk, backups, the" +
+            " certificate, alerts and restarts. With --server it shows the same as `top --once`."
     },
     footer = {
         "  ./muster status",

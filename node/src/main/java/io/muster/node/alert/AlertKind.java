@@ -49,6 +49,7 @@ public enum AlertKind
 
     NO_LEADER("MusterNoLeader"),
     NO_NODE("MusterNoNode"),
+    REGION_CUT("MusterRegionCut"),
     UP("MusterUp"),
     REPLICAS_DISAGREE("MusterReplicasDisagree"),
     REPLICA_BEHIND("MusterReplicaBehind"),

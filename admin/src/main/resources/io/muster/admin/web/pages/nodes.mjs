@@ -9,6 +9,7 @@ import {
     box, button, detail, emptyState, facts, forOperators, head, link, loaded, meter, panel, quiet, state, table,
     withDetail
 } from '../lib/parts.mjs';
+import { hasRegions } from '../lib/regions.mjs';
 import { href, opening } from '../lib/route.mjs';
 import { progressCard } from './operations.mjs';
 
@@ -31,6 +32,7 @@ export function view({ open })
     const list = table('Nodes', [
         ['Node', node => link(opening(node.name), node.name, 'row-link')],
         ['State', node => state(node.state)],
+        ...hasRegions() ? [['Region', node => node.region ?? '–', 'p2']] : [],
         ['Load', loadMeter, 'p2'],
         ['Capacity', node => number(node.capacity), 'num p3'],
         ['Memory', node => bytes(node.status.process_resident_bytes), 'num p3'],
@@ -66,6 +68,7 @@ function describe(node)
     return html`<p class="row-actions left">
         ${['restart', 'replace', 'stop'].map(action => button(capitalized(action) + '…', action, node.name))}</p>
         ${facts([['State', state(node.state)], ['Id', node.id], ['Build', node.build],
+            node.region && ['Region', node.region],
             records && ['Load', link(href(records, { where: 'node=' + node.id }), plural(node.load, unit))],
             node.status.game_types && ['Games', node.status.game_types.replaceAll(',', ', ')]])}
         <h3>Process</h3><div>${loaded(read('/v1/processes/' + node.name), health)}</div>

@@ -9,6 +9,7 @@ import { KINDS } from '../lib/kinds.mjs';
 import { shape } from '../lib/icons.mjs';
 import { lanes } from '../lib/lanes.mjs';
 import { box, button, facts, link, panel, state } from '../lib/parts.mjs';
+import { regionsPanel } from '../lib/regions.mjs';
 import { href } from '../lib/route.mjs';
 import { loadMeter, noNodes } from './nodes.mjs';
 import { progressCard } from './operations.mjs';
@@ -26,7 +27,7 @@ export function view()
     return html`${verdict()}${figures(rates.series)}<div class="cols main-side">
         ${isLoneServer() ? panel('This server', facts(reported(), 'reported'), '', more('masters', 'Backups')) :
             panel('The log', lanes(), 'distance of each master from the newest position', more('masters', 'Masters'))}
-        ${panel('Needs attention', attention())}</div>
+        ${panel('Needs attention', attention())}</div>${regionsPanel()}
         ${box(html`<div class="charts">${rates.latency}${rates.commands}${rates.packets}</div>`)}${rates.controls}
         <div class="cols main-side">${panel('Nodes', tiles(), '', more('nodes', 'Nodes'))}
         ${panel('Latest events', eventList(events().slice(0, EVENTS_SHOWN)), '', more('timeline', 'Timeline'))}</div>`;
