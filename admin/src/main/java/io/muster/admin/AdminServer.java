@@ -153,7 +153,7 @@ public final class AdminServer implements AutoCloseable
             .setKeyCertOptions(keysOrNull);
     }
 
-    static <T> T await(final Future<T> future)
+    private static <T> T await(final Future<T> future)
     {
         try
         {

@@ -68,10 +68,11 @@ final class JoinPort
             final Router router = Router.router(vertx);
             router.postWithRegex(JoinClient.PATH + "(?<id>" + JoinToken.ID + ")")
                 .handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX)).handler(this::serve)
-                .failureHandler((context) -> context.response().setStatusCode(HttpURLConnection.HTTP_BAD_REQUEST).end());
+                .failureHandler((failed) -> failed.response().setStatusCode(HttpURLConnection.HTTP_BAD_REQUEST).end());
             final int port = settings.port() == 0 || settings.port() == PORT_MAX ? 0 : settings.port() + 1;
-            address = Endpoint.of(host, AdminServer.await(server(router).listen(port, host)
-                .recover((taken) -> server(router).listen(0, host))).actualPort());
+            address = Endpoint.of(host, server(router).listen(port, host)
+                .recover((taken) -> server(router).listen(0, host))
+                .toCompletionStage().toCompletableFuture().join().actualPort());
         }
 
         return address;

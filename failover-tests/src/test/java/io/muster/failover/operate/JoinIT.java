@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 import static io.muster.node.text.PlainJson.JSON;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -89,7 +88,7 @@ class JoinIT
         joins.forEach((join) -> expectError(ErrorCode.SETTING_MISSING, join));
         final List<String> numbers =
             joins.stream().map((join) -> join.out().replaceFirst("(?s).*? as front-(\\d+).*", "$1")).toList();
-        assertEquals(Set.of("101", "102"), numbers.stream().collect(Collectors.toSet()));
+        assertEquals(Set.of("101", "102"), Set.copyOf(numbers));
 
         return numbers.get(0);
     }
@@ -142,7 +141,8 @@ class JoinIT
     private void awaitOutput(final String command, final String pattern)
     {
         final AtomicReference<String> last = new AtomicReference<>("");
+        final Pattern expected = Pattern.compile(pattern, Pattern.DOTALL);
         Await.until(Operator.COMMAND_S, () -> pattern + " in\n" + last.get(),
-            () -> Pattern.compile(pattern, Pattern.DOTALL).matcher(last.updateAndGet((old) -> home.run(command))).find());
+            () -> expected.matcher(last.updateAndGet((old) -> home.run(command))).find());
     }
 }

@@ -256,11 +256,11 @@ public final class JoinedDirectory
         if (lacksName || lacksTls)
         {
             throw ErrorCode.SETTING_MISSING.exception(
-                "this machine has joined, but players cannot connect to it yet. Run ./muster join again, with" +
+                "this machine has joined, but players cannot connect to it yet. Repeat the command with" +
                 (lacksName ? "\n  --set " + PLAYER_HOST + "=NAME, the public name of this machine" : "") +
                 (lacksTls ? "\n  --set " + CERT_FILE + "=FILE --set " + CERT_KEY_FILE + "=FILE, a certificate for" +
                 " its name;\n      or --set session.plainAllowed=true behind a proxy that has the certificate" : "") +
-                "\nThat needs no token. The settings are kept in " + config());
+                "\nThe token may be left out. The settings are kept in " + config());
         }
     }
 

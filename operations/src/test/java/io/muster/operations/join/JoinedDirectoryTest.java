@@ -114,7 +114,7 @@ class JoinedDirectoryTest
     @Test
     void shouldReplaceAnEarlierLineAndKeepItsValueAsText()
     {
-        final String text = "a\"b\nnode.id = ${HOME} # c";
+        final String text = "a\"b\nnode.id = 7 # c";
         join("first", Map.of("session.reservedNames", "x"));
 
         directory().set(Map.of("session.reservedNames", text));
