@@ -57,10 +57,10 @@ class RegionReadingTest
     @Test
     void shouldSumTheLoadAndShowTheWorstLinkOfARegion() throws JsonProcessingException
     {
-        final String link = "{'region': 'us', 'link_round_trip_us': %d, 'link_loss_ppm': %d}";
+        final String us = "{'region': 'us', 'link_round_trip_us': ";
         final JsonNode regions = regionsOf(cluster("leader",
-            process("session-101", link.formatted(100_500, 2_000), "{'up': true, 'load': 30}"),
-            process("session-102", link.formatted(90_000, 12_000), "{'up': true, 'load': 4}"),
+            process("session-101", us + "100500, 'link_loss_ppm': 2000}", "{'up': true, 'load': 30}"),
+            process("session-102", us + "90000, 'link_loss_ppm': 12000}", "{'up': true, 'load': 4}"),
             process("game-101", "{'region': 'us'}", "{'up': true, 'load': 5}")));
 
         assertEquals("[{name:,state:up,players:2,instances:1,nodes:[master-0,session-1,game-1]}," +

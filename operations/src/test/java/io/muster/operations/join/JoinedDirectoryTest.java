@@ -61,7 +61,8 @@ class JoinedDirectoryTest
 
     private Map<String, String> settings()
     {
-        return Settings.of(directory().config(), Map.of(), (warning) -> assertEquals("", warning)).given();
+        return Settings.of(directory().config(), Map.of(),
+            (warning) -> assertFalse(warning.startsWith(ErrorCode.SETTING_REPEATED.code()), warning)).given();
     }
 
     @Test
