@@ -162,6 +162,7 @@ public final class MasterNode implements Node
             .text("role", () -> masterCounters.isLeader.get() == 1 ? "leader" : "follower")
             .text("tables_filling", masterCounters.tables::filling)
             .text("build", () -> BuildVersion.NAME)
+            .text("region", () -> settings.node.region)
             .text("digestHex", () -> Long.toHexString(masterCounters.digest.get()))
             .problem(replica.repeatedErrors()::problem)
             .queries(operatorQueries::execute).probes(probes).replicaCounters(MasterCounters.FOR_PEERS)

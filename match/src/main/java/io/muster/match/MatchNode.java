@@ -99,6 +99,7 @@ public final class MatchNode implements Node
         new MatchPages(agent, threads::wake)
             .addTo(resources.add(new StatusPage(node.status, counters, agent::isRegistered)))
             .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))
+            .text("region", () -> node.region)
             .probes(new NodeProbes(threads.watch(), counters, new Load("tickets", match.ticketsMax), () -> null))
             .metrics((text) -> text.metric("muster_match_tickets_limit", "match.ticketsMax").add(match.ticketsMax))
             .start();

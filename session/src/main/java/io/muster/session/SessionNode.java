@@ -158,6 +158,7 @@ public final class SessionNode implements Node
             .set(session.gateway.limits.guestsMax);
         return new StatusPage(node.status, counters, agent::isHealthy)
             .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))
+            .text("region", () -> node.region)
             .probes(new NodeProbes(
                 threads.watch(), counters, new Load("users", session.gateway.connectionsMax), () -> null));
     }

@@ -164,6 +164,7 @@ public final class WorldNode implements Node
         new StreamPages(stream).addTo(commands);
         page.alerts(alerts());
         page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)
+            .text("region", () -> node.region)
             .metrics(stream::writeTo).metrics(features.services().statistics()::writeTo)
             .probes(new NodeProbes(threads.watch(), counters, new Load("slots", Long.MAX_VALUE),
                 () -> problemOf(store, agent)))

@@ -70,7 +70,7 @@ public final class ClusterOverview
         final List<String> health = HealthLines.of(health(cluster));
         if (!health.isEmpty())
         {
-            health.forEach(page::println);
+            String.join("\n", health).strip().lines().forEach(page::println);
             page.println();
         }
         new TextTable(cluster.items(ClusterCall.MASTERS).stream().map(ClusterOverview::complete).toList()).print(page);

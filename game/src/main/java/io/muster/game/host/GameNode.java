@@ -196,6 +196,7 @@ public final class GameNode implements Node
         new StorePages(spool.channel())
             .addTo(resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered)))
             .settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).alerts(alerts)
+            .text("region", () -> node.region)
             .problem(log::problem).probes(probes(threads, log, host.agent().versions()))
             .text("game_types", () -> runningTypes(host.agent()).names())
             .text("game_seats", () -> runningTypes(host.agent()).seats())

@@ -39,7 +39,8 @@ function summary()
 {
     const { alerts: [alert], processes, failureTolerance } = world.cluster;
     const other = processes.find(process => !isInService(process));
-    const tolerance = isLoneServer() ? 'One process runs all nodes.' : failureTolerance ?
+    const lone = `One process runs all nodes${processes.some(node => node.joined) ? ' but the joined ones' : ''}.`;
+    const tolerance = isLoneServer() ? lone : failureTolerance ?
         `${plural(failureTolerance, 'master')} may fail now without any loss.` : 'No master may fail now.';
     if (!isLive())
     {
