@@ -57,7 +57,7 @@ class JoinIT
         final MusterProcess server = home.startUntilReady("serve counter --set " +
             String.join(" --set ", Operator.PATIENT) + " --set master.members=0=" + HOME + ":20000" +
             " --set node.region=eu --set session.tcpHost=127.0.0.1 --set master.strict=false" +
-            " --set server.backupInterval=0s");
+            " --set server.backupInterval=0s --set master.lease=15s");
 
         final List<String> tokens = List.of(newToken(), newToken());
         final String number = joinTwoAtOnce(tokens);
@@ -118,12 +118,12 @@ class JoinIT
     private void play(final String number) throws IOException
     {
         awaitOutput("status --json", "\"name\" : \"game-" + number + "\"[^}]*\"game_types\" : \"[^\"]*counter");
-        home.run("drain game-1 --yes");
         far.run("bots --nodes " + FAR + ":20033 --game connect-four --players 4 --seconds 3");
 
         assertTrue(JSON.readTree(home.run("status --json")).path("nodes").valueStream().anyMatch((node) ->
             node.path("name").asText().equals("game-" + number) && node.at("/status/ticks_total").asLong() > 0));
-        home.run("drain game-1 --cancel");
+        home.run("drain game-" + number + " --force --yes");
+        home.run("drain game-" + number + " --cancel");
     }
 
     private void cut()

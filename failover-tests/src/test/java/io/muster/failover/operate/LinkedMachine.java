@@ -36,7 +36,7 @@ final class LinkedMachine implements AutoCloseable
 
     static boolean isPossible()
     {
-        return SystemTool.succeeds("unshare", "--net", "ip", "link", "add", "a", "type", "veth", "peer", "name", "b");
+        return SystemTool.succeeds("unshare --net ip link add eth0 type veth peer name eth1".split(" "));
     }
 
     /** Connects two machines by their interfaces {@code eth0}. */
