@@ -38,8 +38,8 @@ import java.nio.ByteOrder;
  * <p>
  * Only a few requests are read. A Leave waits at the {@link SeatBarrier}, and all later requests wait behind it. A
  * JoinParty, and a JoinRoom with a code, count towards the {@link WrongCodes} of their network. A request for a
- * seat waits for the {@link SeatAdmission}, and an invitation to a guild for the {@link InviteeChecks}. While the region
- * is cut off, only a Leave waits, and other new requests are refused.
+ * seat waits for the {@link SeatAdmission}, and an invitation to a guild for the {@link InviteeChecks}. While the
+ * region is cut off, only a Leave waits, and other new requests are refused.
  */
 final class RequestForwarder implements Feature
 {
