@@ -66,6 +66,7 @@ spec:
             defaultMode: 0440
             items:
               - { key: status.token, path: status.token }
+              - { key: cluster.key, path: cluster.key }
               - { key: admin.token, path: admin.token }
               - { key: admin.pem, path: admin.pem }
               - { key: admin.key, path: admin.key }

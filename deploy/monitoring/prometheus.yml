@@ -9,6 +9,9 @@ scrape_configs:
     honor_labels: true
     authorization:
       credentials_file: ../../data/conf/status.token
+    # An encrypted cluster on other machines needs these two lines. The page /certificates of a node is muster.pem.
+    # scheme: https
+    # tls_config: {ca_file: muster.pem, server_name: muster}
     static_configs:
       - {targets: ['127.0.0.1:20007'], labels: {cluster: local, kind: master, node: master-0}}
       - {targets: ['127.0.0.1:20017'], labels: {cluster: local, kind: master, node: master-1}}

@@ -184,7 +184,8 @@ public final class MasterNode implements Node
     private void keepVersions(final Supplier<long[]> listed)
     {
         final VersionTransfer peers = new VersionTransfer(settings.members.all().stream()
-            .filter((member) -> !member.equals(settings.member)).toList(), settings.status.tokenFile());
+            .filter((member) -> !member.equals(settings.member)).toList(), settings.status.tokenFile(),
+            settings.status.key());
         resources.add(new VersionKeeper(versionFolder, peers, listed, SystemEpochClock.INSTANCE)).start();
     }
 

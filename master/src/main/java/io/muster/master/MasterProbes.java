@@ -4,6 +4,7 @@ import io.muster.master.recovery.RestoredState;
 import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.status.Counters;
 import io.muster.node.status.HttpCaller;
+import io.muster.node.status.PageCaller;
 import io.muster.node.status.Probes;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -105,7 +106,7 @@ final class MasterProbes implements Probes
         final List<Member> all = settings.members.all();
         final int quorum = all.size() / 2 + 1;
         final long ready = all.stream().filter((member) -> !member.equals(settings.member))
-            .filter(MasterProbes::isReady).count();
+            .filter(this::isReady).count();
         if (ready < quorum)
         {
             return ready + " other masters are ready, and " + quorum + " must be";
@@ -114,11 +115,12 @@ final class MasterProbes implements Probes
         return operation == 0 ? null : "operation " + operation + " runs";
     }
 
-    private static boolean isReady(final Member member)
+    private boolean isReady(final Member member)
     {
         try
         {
-            return HttpCaller.of(PEER_TIMEOUT_MS).send(member.statusPage("/readyz"), Map.of(), null).isOk();
+            return new PageCaller(HttpCaller.of(PEER_TIMEOUT_MS), settings.status.key())
+                .send(member.statusPage("/readyz"), Map.of(), null).isOk();
         }
         catch (final IOException ex)
         {

@@ -108,7 +108,8 @@ public final class MasterSettings
             Endpoint.withoutBrackets(settings.text(
                 "node.statusHost", member.host(), "address of the status page; other masters read it")),
             port == 0 ? member.port(ReplicaPort.STATUS) : port,
-            node.status.tokenFile());
+            node.status.tokenFile(),
+            node.status.key());
     }
 
     private static DiskSettings diskSettings(final Settings settings)

@@ -56,7 +56,8 @@ final class ReplicaStartup
                 settings.dir,
                 settings.isStatusAtMemberPort(),
                 settings.canvassTimeoutNs,
-                settings.leaderTimeoutNs),
+                settings.leaderTimeoutNs,
+                settings.status.key()),
             replica::backupContext,
             warnings);
     }

@@ -1,6 +1,7 @@
 package io.muster.server;
 
 import io.muster.node.disk.ScratchDirectory;
+import io.muster.node.key.PageKey;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
 import io.muster.node.settings.StatusSettings;
@@ -82,7 +83,8 @@ final class ServerSettings
         status = new StatusSettings(
             Endpoint.withoutBrackets(given.text("node.statusHost", "127.0.0.1", "address of the server's probes")),
             given.count("node.statusPort", plan.statusPort(), 1, 65_535, "HTTP port of the probes and of /metrics"),
-            plan.statusTokenFile().toString());
+            plan.statusTokenFile().toString(),
+            PageKey.beside(plan.statusTokenFile()));
         isCapturing = given.flag("server.capture", true, "record the messages of players and the calls of games");
         furtherJars = JarList.of(given.jars(JARS, "jars with games, beside those of the project"));
         jars = withFurther(options.project().jars());

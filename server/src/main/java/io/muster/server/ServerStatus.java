@@ -1,10 +1,12 @@
 package io.muster.server;
 
+import io.muster.node.key.PageKey;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.metrics.MetricsText;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.node.status.PageCaller;
 import io.muster.node.status.Probes;
 import io.muster.operations.local.NodeSpec;
 import io.muster.operations.local.ProcessKind;
@@ -59,11 +61,12 @@ final class ServerStatus implements Probes
         return problemOf("/stopsafe");
     }
 
+    /** A probe has no secret and stays on this machine, so it needs no handshake. */
     private String problemOf(final String probe)
     {
         for (final NodeSpec node : nodes)
         {
-            final Optional<HttpReply> reply = get(node, probe);
+            final Optional<HttpReply> reply = get(node, probe, PageKey.NONE, Map.of());
             if (reply.filter(HttpReply::isOk).isEmpty())
             {
                 return node.name() + reply.map((it) -> " is " + it.text().strip()).orElse(" does not reply");
@@ -75,7 +78,9 @@ final class ServerStatus implements Probes
     /** Adds the metrics of all nodes, with the labels that the alerts expect. Those of the process are the master's. */
     void writeTo(final MetricsText text)
     {
-        nodes.forEach((node) -> get(node, "/metrics").filter(HttpReply::isOk)
+        final Map<String, String> token =
+            Map.of("Authorization", AccessToken.read("node.statusTokenFile", tokenFile).header());
+        nodes.forEach((node) -> get(node, "/metrics", PageKey.beside(tokenFile), token).filter(HttpReply::isOk)
             .ifPresent((reply) -> include(text, reply.text(), node.kind().word(), node.name())));
     }
 
@@ -85,12 +90,13 @@ final class ServerStatus implements Probes
             "kind", kind, "node", node);
     }
 
-    private Optional<HttpReply> get(final NodeSpec node, final String path)
+    private static Optional<HttpReply> get(
+        final NodeSpec node, final String path, final PageKey key, final Map<String, String> headers)
     {
         try
         {
-            return Optional.of(HTTP.send("http://" + Endpoint.resolved(node.host(), node.statusPort()) + path,
-                Map.of("Authorization", AccessToken.read("node.statusTokenFile", tokenFile).header()), null));
+            return Optional.of(new PageCaller(HTTP, key)
+                .send("http://" + Endpoint.resolved(node.host(), node.statusPort()) + path, headers, null));
         }
         catch (final IOException noReply)
         {

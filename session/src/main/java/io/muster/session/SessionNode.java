@@ -127,7 +127,8 @@ public final class SessionNode implements Node
             new SessionCounters(counters, gateway.refusals()));
         versions = agent.features().versions;
         versions.fetchFrom(resources.add(new PublicFileSource(
-            new VersionTransfer(link.members.all(), node.status.tokenFile()), SessionNode::warn))::fetch);
+            new VersionTransfer(link.members.all(), node.status.tokenFile(), node.status.key()),
+            SessionNode::warn))::fetch);
         resources.add(statusPage(agent, threads)).metrics(certificate::writeTo).alerts(alerts).start();
         resources.add(threads.run(agent));
         resources.add(threads.restWhile(agent::isVacant));

@@ -230,7 +230,7 @@ public final class GameNode implements Node
 
     private MasterFiles masterFiles(final SpoolThread spool, final NodeThreads threads)
     {
-        return new MasterFiles(new VersionTransfer(link.members.all(), node.status.tokenFile()),
+        return new MasterFiles(new VersionTransfer(link.members.all(), node.status.tokenFile(), node.status.key()),
             (types) -> gameTypes.checkVersion(types, spool.channel().isServed), threads::wake);
     }
 

@@ -1,9 +1,11 @@
 package io.muster.master.seed;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.node.key.PageKey;
 import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.node.status.PageCaller;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,10 +19,12 @@ final class PeerStatusReader
 
     private final ObjectMapper json = new ObjectMapper();
     private final List<Member> members;
+    private final PageCaller caller;
 
-    PeerStatusReader(final List<Member> members)
+    PeerStatusReader(final List<Member> members, final PageKey key)
     {
         this.members = members;
+        caller = new PageCaller(HttpCaller.of(TIMEOUT_MS), key);
     }
 
     int count()
@@ -36,7 +40,7 @@ final class PeerStatusReader
         {
             try
             {
-                final HttpReply reply = HttpCaller.of(TIMEOUT_MS).send(member.statusPage("/replica"), Map.of(), null);
+                final HttpReply reply = caller.send(member.statusPage("/replica"), Map.of(), null);
                 if (reply.isOk())
                 {
                     pages.add(PeerStatus.of(member, json.readTree(reply.body())));

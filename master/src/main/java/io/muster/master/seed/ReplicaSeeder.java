@@ -56,7 +56,7 @@ public final class ReplicaSeeder
         this.settings = settings;
         this.backupOf = backupOf;
         this.warnings = warnings;
-        others = new PeerStatusReader(settings.others());
+        others = new PeerStatusReader(settings.others(), settings.key());
     }
 
     /** True if this disk has no log. Deletes the files of an interrupted copy. */

@@ -1,5 +1,6 @@
 package io.muster.master.seed;
 
+import io.muster.node.key.PageKey;
 import io.muster.node.settings.MasterMembers;
 import io.muster.node.settings.MasterMembers.Member;
 
@@ -15,7 +16,7 @@ import java.util.List;
  * @param leaderCommitNs time for which a leader must have committed without this replica.
  */
 public record SeedSettings(
-    MasterMembers members, int memberId, Path dir, boolean isPossible, long canvassNs, long leaderCommitNs)
+    MasterMembers members, int memberId, Path dir, boolean isPossible, long canvassNs, long leaderCommitNs, PageKey key)
 {
     File archiveDir()
     {

@@ -2,6 +2,7 @@ package io.muster.master.seed;
 
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
+import io.muster.node.key.PageKey;
 import io.muster.node.settings.MasterMembers;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,8 @@ class ReplicaSeederTest
     {
         Files.createDirectories(dir.resolve("cluster"));
         seeder = new ReplicaSeeder(
-            new SeedSettings(MasterMembers.parse(MasterMembers.DEFAULT), 0, dir, true, TimeUnit.HOURS.toNanos(1), 1),
+            new SeedSettings(MasterMembers.parse(MasterMembers.DEFAULT), 0, dir, true, TimeUnit.HOURS.toNanos(1), 1,
+                PageKey.NONE),
             (member) -> null,
             warnings::add);
     }

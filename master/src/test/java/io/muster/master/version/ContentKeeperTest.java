@@ -1,6 +1,7 @@
 package io.muster.master.version;
 
 import io.muster.node.error.CodedException;
+import io.muster.node.key.PageKey;
 import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.settings.MasterMembers.ReplicaPort;
 import io.muster.node.status.AccessToken;
@@ -198,7 +199,7 @@ class ContentKeeperTest
 
     private VersionTransfer transfer(final List<Member> masters)
     {
-        return new VersionTransfer(masters, token.toString());
+        return new VersionTransfer(masters, token.toString(), PageKey.NONE);
     }
 
     private int store(final PageContent content, final int offset, final String text)

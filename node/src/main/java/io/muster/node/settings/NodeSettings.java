@@ -1,5 +1,6 @@
 package io.muster.node.settings;
 
+import io.muster.node.key.PageKey;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.Preflight;
 import org.agrona.SystemUtil;
@@ -59,12 +60,10 @@ public final class NodeSettings
         region = regionOf(settings);
         eventPort = settings.count("node.eventPort", 0, 0, 65_535, "UDP port for the master's events; 0: any free one");
         playPort = settings.count("node.playPort", 0, 0, 65_535, "UDP port for play packets; 0: any free one");
-        final String keyFile = settings.file(CLUSTER_KEY_FILE, "",
-            "file with the secret shared by all processes of the cluster, in hexadecimal, mode 0600");
-        clusterKeyFile = keyFile.isEmpty() ? null : Path.of(keyFile);
+        clusterKeyFile = clusterKeyFileOf(settings);
         isAnyPeerAllowed = settings.flag(
             "node.anyPeerAllowed", false, "accept every process that reaches a UDP port, without the cluster's key");
-        status = StatusSettings.of(settings);
+        status = StatusSettings.of(settings, PageKey.of(clusterKeyFile));
         mtuBytes = (int)settings.bytes(
             "node.mtu", "1408", "" + MTU_BYTES_MIN, "65504", "longest UDP packet; 8k if the network allows it");
         streamMtuBytes = Math.max(MTU_BYTES_MIN, mtuBytes - SEAL_BYTES);
@@ -104,6 +103,14 @@ public final class NodeSettings
     public static boolean isRegion(final String name)
     {
         return name.matches("[A-Za-z0-9_.-]{1,32}");
+    }
+
+    /** Reads the setting for {@link #clusterKeyFile}. */
+    public static Path clusterKeyFileOf(final Settings settings)
+    {
+        final String keyFile = settings.file(CLUSTER_KEY_FILE, "",
+            "file with the secret shared by all processes of the cluster, in hexadecimal, mode 0600");
+        return keyFile.isEmpty() ? null : Path.of(keyFile);
     }
 
     /**

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * The HTTP client of all processes: for status pages, host agents, the admin API and the services that check logins. It
@@ -34,8 +35,10 @@ import javax.net.ssl.SSLContext;
  * @param trustOrNull   the authorities for {@code https}; null for those of the JVM.
  * @param replyBytesMax for an outside service. A longer body is not read to its end, and the request fails. So does a
  *                      request that takes longer than both timeouts together, however steadily its bytes arrive.
+ * @param peersOrNull   makes the sockets of {@code https} within the cluster, which use no proxy.
  */
-public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext trustOrNull, int replyBytesMax)
+public record HttpCaller(
+    int connectTimeoutMs, int replyTimeoutMs, SSLContext trustOrNull, int replyBytesMax, SSLSocketFactory peersOrNull)
 {
     private static final int PART_BYTES = 4_096;
     /** The timeout of a socket whose caller has a timeout of its own. It only frees the thread of a stalled body. */
@@ -64,22 +67,27 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
     /** Returns a client with one timeout, which trusts the authorities of the JVM. */
     public static HttpCaller of(final int timeoutMs)
     {
-        return new HttpCaller(timeoutMs, timeoutMs, null, Integer.MAX_VALUE);
+        return new HttpCaller(timeoutMs, timeoutMs, null, Integer.MAX_VALUE, null);
     }
 
     public HttpCaller withReplyTimeout(final int timeoutMs)
     {
-        return new HttpCaller(connectTimeoutMs, timeoutMs, trustOrNull, replyBytesMax);
+        return new HttpCaller(connectTimeoutMs, timeoutMs, trustOrNull, replyBytesMax, peersOrNull);
     }
 
     public HttpCaller withTrust(final SSLContext trust)
     {
-        return new HttpCaller(connectTimeoutMs, replyTimeoutMs, trust, replyBytesMax);
+        return new HttpCaller(connectTimeoutMs, replyTimeoutMs, trust, replyBytesMax, peersOrNull);
     }
 
     public HttpCaller withReplyBytesMax(final int bytesMax)
     {
-        return new HttpCaller(connectTimeoutMs, replyTimeoutMs, trustOrNull, bytesMax);
+        return new HttpCaller(connectTimeoutMs, replyTimeoutMs, trustOrNull, bytesMax, peersOrNull);
+    }
+
+    HttpCaller withPeers(final SSLSocketFactory sockets)
+    {
+        return new HttpCaller(connectTimeoutMs, replyTimeoutMs, trustOrNull, replyBytesMax, sockets);
     }
 
     /**
@@ -132,7 +140,16 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
     private HttpReply exchange(final HttpURLConnection connection, final Map<String, String> headers,
         final byte[] bodyOrNull, final BooleanSupplier isLate) throws IOException
     {
-        write(connection, headers, bodyOrNull);
+        try
+        {
+            write(connection, headers, bodyOrNull);
+        }
+        catch (final SocketTimeoutException ex)
+        {
+            // The JDK leaves the socket open if the handshake of TLS times out.
+            connection.disconnect();
+            throw ex;
+        }
         try
         {
             return read(connection, isLate, new AtomicLong());
@@ -213,11 +230,11 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
     private HttpURLConnection open(final String url) throws IOException
     {
         final URL target = URI.create(url).toURL();
-        final HttpURLConnection connection = (HttpURLConnection)
-            (url.startsWith("https:") ? target.openConnection() : target.openConnection(Proxy.NO_PROXY));
-        if (trustOrNull != null && connection instanceof HttpsURLConnection encrypted)
+        final HttpURLConnection connection = (HttpURLConnection)(peersOrNull == null && url.startsWith("https:") ?
+            target.openConnection() : target.openConnection(Proxy.NO_PROXY));
+        if ((peersOrNull != null || trustOrNull != null) && connection instanceof HttpsURLConnection encrypted)
         {
-            encrypted.setSSLSocketFactory(trustOrNull.getSocketFactory());
+            encrypted.setSSLSocketFactory(peersOrNull != null ? peersOrNull : trustOrNull.getSocketFactory());
         }
         connection.setConnectTimeout(connectTimeoutMs);
         connection.setReadTimeout(replyTimeoutMs);

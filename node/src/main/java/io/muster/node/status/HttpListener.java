@@ -2,6 +2,7 @@ package io.muster.node.status;
 
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
+import io.muster.node.key.PageKey;
 import io.muster.node.machine.Preflight;
 import io.muster.node.status.HttpConnection.RequestHandler;
 import io.muster.node.time.RunClock;
@@ -68,27 +69,30 @@ final class HttpListener implements AutoCloseable
         return (InetSocketAddress)server.getLocalSocketAddress();
     }
 
-    /** @param onUnfinished called for each connection that is closed because it has not finished its request. */
-    void start(final RequestHandler handler, final Runnable onUnfinished)
+    /**
+     * @param key          for connections with TLS.
+     * @param onUnfinished called for each connection that is closed because it has not finished its request.
+     */
+    void start(final PageKey key, final RequestHandler handler, final Runnable onUnfinished)
     {
         isAccepting = true;
         threads.execute(() ->
         {
             while (!server.isClosed())
             {
-                acceptOne(handler, onUnfinished);
+                acceptOne(key, handler, onUnfinished);
                 closeLate(onUnfinished);
             }
             isAccepting = false;
         });
     }
 
-    private void acceptOne(final RequestHandler handler, final Runnable onUnfinished)
+    private void acceptOne(final PageKey key, final RequestHandler handler, final Runnable onUnfinished)
     {
         try
         {
             server.setSoTimeout(acceptTimeoutMs());
-            begin(new HttpConnection(server.accept(), limitMs), handler, onUnfinished);
+            begin(new HttpConnection(server.accept(), limitMs, key), handler, onUnfinished);
         }
         catch (final SocketTimeoutException ignore)
         {

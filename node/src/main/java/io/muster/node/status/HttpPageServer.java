@@ -1,13 +1,18 @@
 package io.muster.node.status;
 
+import io.muster.node.error.ErrorCode;
+import io.muster.node.key.Encryption;
+import io.muster.node.key.PageKey;
 import io.muster.node.status.RequestReader.BadRequestException;
 import io.muster.node.status.RequestReader.RequestHead;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +26,10 @@ import java.util.regex.Pattern;
  * A request without the token must call the server by an IP address, {@code localhost}, or the host to which it is
  * bound. So a web site cannot read the pages through a browser by changing its own DNS entry (DNS rebinding).
  * Probes are exempt: load balancers and monitors use any name, and a probe reveals only whether the process works.
+ * <p>
+ * With a key, the port also serves TLS. From the step {@code require}, the token is not enough for a caller on another
+ * machine: it must also prove the key by TLS. So a token that once crossed the network in clear text opens nothing but
+ * the page of scrapers.
  */
 public final class HttpPageServer implements AutoCloseable
 {
@@ -30,6 +39,7 @@ public final class HttpPageServer implements AutoCloseable
     static final int OK = 200;
     static final int UNAUTHORIZED = 401;
     static final int METHOD_NOT_ALLOWED = 405;
+    static final int UPGRADE_REQUIRED = 426;
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
@@ -44,6 +54,8 @@ public final class HttpPageServer implements AutoCloseable
     private final HttpListener listener;
     private final String host;
     private final AccessToken token;
+    private PageKey key = PageKey.NONE;
+    private Predicate<Socket> isOfThisMachine;
 
     /** A request for a page. @param parameters of the query string, decoded. */
     public record PageRequest(Map<String, String> parameters, byte[] body)
@@ -80,6 +92,8 @@ public final class HttpPageServer implements AutoCloseable
         PUBLIC,
         /** Those with the token, or on a loopback address if there is none. */
         PROTECTED,
+        /** The same, but TLS needs no proof of the key. */
+        SCRAPED,
         /** Those with the token: any web site can send requests to a loopback address, and only not read the reply. */
         TOKEN
     }
@@ -112,6 +126,20 @@ public final class HttpPageServer implements AutoCloseable
         listener = new HttpListener(host, port, CONNECTIONS_MAX, limitMs);
     }
 
+    /** Serves TLS with the cluster's key, and follows its steps. Call this before {@link #start}. */
+    public HttpPageServer encryptedBy(final PageKey pageKey)
+    {
+        return encryptedBy(pageKey, (socket) ->
+            socket.getInetAddress().isLoopbackAddress() || socket.getInetAddress().equals(socket.getLocalAddress()));
+    }
+
+    HttpPageServer encryptedBy(final PageKey pageKey, final Predicate<Socket> isLocal)
+    {
+        key = pageKey;
+        isOfThisMachine = isLocal;
+        return this;
+    }
+
     /** Adds a page for GET requests that needs no token, and accepts any name of the server. */
     HttpPageServer probe(final String path, final PageHandler handler)
     {
@@ -130,6 +158,13 @@ public final class HttpPageServer implements AutoCloseable
     public HttpPageServer get(final String path, final PageHandler handler)
     {
         pages.put(path, new Page("GET", 0, Access.PROTECTED, handler));
+        return this;
+    }
+
+    /** Adds a page for GET requests, which a scraper may read without the cluster's key. */
+    HttpPageServer scraped(final String path, final PageHandler handler)
+    {
+        pages.put(path, new Page("GET", 0, Access.SCRAPED, handler));
         return this;
     }
 
@@ -156,7 +191,7 @@ public final class HttpPageServer implements AutoCloseable
     /** @param onRefusal called for each request that is rejected or not finished in time; by several threads. */
     public HttpPageServer start(final Runnable onRefusal)
     {
-        listener.start((reader, connection) ->
+        listener.start(key, (reader, connection) ->
         {
             final PageReply reply = replyTo(reader, connection);
             if (reply.status() >= BAD_REQUEST && reply.status() < INTERNAL_ERROR)
@@ -183,7 +218,7 @@ public final class HttpPageServer implements AutoCloseable
             {
                 connection.allow(page.methods());
             }
-            final PageReply refusal = refusalOf(head, page);
+            final PageReply refusal = refusalOf(head, page, connection);
             if (refusal != null)
             {
                 return refusal;
@@ -204,7 +239,7 @@ public final class HttpPageServer implements AutoCloseable
     }
 
     /** Returns null if the request may be handled. The path and the method are secrets to no one. */
-    private PageReply refusalOf(final RequestHead head, final Page page)
+    private PageReply refusalOf(final RequestHead head, final Page page, final HttpConnection connection)
     {
         final boolean hasToken = token != null && token.isIn(head.headers().get("authorization"));
         final boolean isProbe = page != null && page.access() == Access.PROBE;
@@ -220,7 +255,18 @@ public final class HttpPageServer implements AutoCloseable
         {
             return PageReply.of(METHOD_NOT_ALLOWED, "only " + page.method() + "\n");
         }
-        if (page.access() == Access.PUBLIC || isProbe || hasToken)
+        if (page.access() == Access.PUBLIC || isProbe)
+        {
+            return null;
+        }
+        final boolean isSecured = page.access() == Access.SCRAPED ?
+            connection.isEncrypted() : connection.hasClusterKey();
+        if (!isSecured && key.step() == Encryption.REQUIRE && !isOfThisMachine.test(connection.socket()))
+        {
+            return PageReply.of(UPGRADE_REQUIRED, ErrorCode.PAGE_KEY_DIFFERS.code() + " this page needs TLS" +
+                (page.access() == Access.SCRAPED ? "\n" : " with the cluster's key\n"));
+        }
+        if (hasToken)
         {
             return null;
         }

@@ -1,5 +1,6 @@
 package io.muster.node.status;
 
+import io.muster.node.key.PageKey;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.RequestReader.BadRequestException;
 import io.muster.node.status.RequestReader.RequestHead;
@@ -32,7 +33,7 @@ public final class RedirectPort implements AutoCloseable
         this.origin = origin;
         this.texts = texts;
         listener = new HttpListener(host, port, HttpPageServer.CONNECTIONS_MAX, HttpPageServer.LIMIT_MS);
-        listener.start(this::replyTo, () -> {});
+        listener.start(PageKey.NONE, this::replyTo, () -> {});
     }
 
     private PageReply replyTo(final RequestReader reader, final HttpConnection connection) throws IOException

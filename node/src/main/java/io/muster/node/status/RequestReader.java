@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
 /** Reads the head and the body of one HTTP/1 request. Everything that is ambiguous or too long is rejected. */
 final class RequestReader
 {
+    /** The first byte of a client of TLS. */
+    static final int TLS_HANDSHAKE = 22;
+
     private static final int HEAD_BYTES_MAX = 16 << 10;
     private static final int LENGTH_DIGITS_MAX = 9;
     private static final String HEAD_END = "\r\n\r\n";
@@ -25,6 +28,7 @@ final class RequestReader
 
     private final InputStream input;
     private boolean isHead;
+    private boolean isKeepingGet;
 
     RequestReader(final InputStream input)
     {
@@ -68,6 +72,7 @@ final class RequestReader
                 throw new BadRequestException("a header is malformed or repeated");
             }
         }
+        isKeepingGet = "GET".equals(first.group(1)) && "keep-alive".equalsIgnoreCase(headers.get("connection"));
         return head(first.group(1), first.group(2), headers);
     }
 
@@ -75,6 +80,12 @@ final class RequestReader
     boolean isHead()
     {
         return isHead;
+    }
+
+    /** True if the method is GET, and the caller asks to keep the connection. */
+    boolean isKeepingGet()
+    {
+        return isKeepingGet;
     }
 
     /** Reads byte by byte from a buffered stream, so that the body remains in it. */
@@ -88,6 +99,10 @@ final class RequestReader
             if (next < 0)
             {
                 throw new EOFException();
+            }
+            if (bytes.size() == 0 && next == TLS_HANDSHAKE)
+            {
+                throw new BadRequestException("this port has no key for TLS");
             }
             if (bytes.size() == HEAD_BYTES_MAX)
             {

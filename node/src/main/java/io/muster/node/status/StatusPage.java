@@ -27,8 +27,8 @@ import static io.muster.node.text.PlainJson.JSON;
  * The status page of a process over HTTP: {@code /status} (one flat JSON object), {@code /metrics} (Prometheus text)
  * and the probes {@code /startedz}, {@code /livez}, {@code /readyz} and {@code /stopsafe} (200 or 503). A replica also
  * has {@code /query}, which accepts a query message and returns the message with its result. Only the probes, the
- * deprecated {@code /health} and {@code /replica} are available without the token. The page has threads of its own.
- * With port 0 there is no page.
+ * deprecated {@code /health}, {@code /replica} and the {@code /certificates} of TLS are available without the token.
+ * The page has threads of its own. With port 0 there is no page.
  */
 public final class StatusPage implements AutoCloseable
 {
@@ -184,12 +184,14 @@ public final class StatusPage implements AutoCloseable
         }
         final AccessToken token = settings.tokenFile().isEmpty() ?
             null : AccessToken.read(StatusSettings.TOKEN_FILE, Path.of(settings.tokenFile()));
-        pages = new HttpPageServer(settings.host(), settings.port(), token)
+        pages = new HttpPageServer(settings.host(), settings.port(), token).encryptedBy(settings.key())
             .get("/status", (request) -> PageReply.of(200, JSON_TYPE, status()))
             .get("/settings", (request) ->
                 PageReply.of(200, JSON_TYPE, JSON.writeValueAsString(descriptions.get()) + "\n"))
-            .get("/metrics", (request) ->
+            .scraped("/metrics", (request) ->
                 PageReply.of(200, METRICS, metrics(FORMER_NAMES.equals(request.parameters().get("names")))))
+            .getPublic("/certificates", (request) -> settings.key().certificates()
+                .map((it) -> PageReply.of(200, it.pem())).orElseGet(() -> PageReply.of(404, "no key file\n")))
             .probe("/health", (request) -> health());
         if (probes != null)
         {

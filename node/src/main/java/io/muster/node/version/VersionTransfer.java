@@ -3,10 +3,12 @@ package io.muster.node.version;
 import io.muster.codecs.Keyword;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.key.PageKey;
 import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.node.status.PageCaller;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,14 +41,16 @@ public final class VersionTransfer
 
     private final List<Member> masters;
     private final String tokenFile;
+    private final PageCaller caller;
     /** The master that a fetch tries first. A master that hangs must not delay each file of a page. */
     private volatile int lastSource;
 
     /** @param tokenFile contains the token of the status pages; empty if there is none. */
-    public VersionTransfer(final List<Member> masters, final String tokenFile)
+    public VersionTransfer(final List<Member> masters, final String tokenFile, final PageKey key)
     {
         this.masters = masters;
         this.tokenFile = tokenFile;
+        caller = new PageCaller(HTTP, key);
     }
 
     List<Member> masters()
@@ -212,7 +216,7 @@ public final class VersionTransfer
     {
         final Map<String, String> headers = tokenFile.isEmpty() ? Map.of() :
             Map.of("Authorization", AccessToken.read("node.statusTokenFile", Path.of(tokenFile)).header());
-        final HttpReply reply = HTTP.send(master.statusPage(page), headers, bodyOrNull);
+        final HttpReply reply = caller.send(master.statusPage(page), headers, bodyOrNull);
         if (!reply.isOk())
         {
             throw new IOException(reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED ?

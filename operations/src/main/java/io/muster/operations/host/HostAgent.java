@@ -5,6 +5,7 @@ import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.key.PageKey;
 import io.muster.node.log.NodeLog;
 import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.machine.ProcessIds;
@@ -114,6 +115,7 @@ public final class HostAgent
             HttpPageServer server = new HttpPageServer(settings.host(), settings.port(),
                 AccessToken.read("tokenFile", Path.of(settings.tokenFile()))))
         {
+            server.encryptedBy(PageKey.beside(Path.of(settings.tokenFile())));
             server.get("/processes", (request) -> PageReply.of(200, "application/json", list()));
             server.get("/build", (request) -> settings.buildProblem(request.parameters().getOrDefault("name", ""))
                 .map((problem) -> PageReply.of(404, problem + "\n")).orElseGet(() -> PageReply.of(200, "found\n")));

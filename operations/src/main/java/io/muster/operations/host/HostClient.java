@@ -3,9 +3,11 @@ package io.muster.operations.host;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.key.PageKey;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.node.status.PageCaller;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -23,12 +25,14 @@ public final class HostClient
     private static final HttpCaller HTTP = HttpCaller.of(5_000);
     private final String address;
     private final AccessToken token;
+    private final PageCaller caller;
 
     /** @param address {@code host:port} of the agent. @throws CodedException if the token cannot be read. */
     public HostClient(final String address, final Path tokenFile)
     {
         this.address = address;
         token = AccessToken.read("hostTokenFile", tokenFile);
+        caller = new PageCaller(HTTP, PageKey.beside(tokenFile));
     }
 
     /** Checks that a build can be started. @throws CodedException HOST_REFUSED. */
@@ -82,7 +86,7 @@ public final class HostClient
         try
         {
             final HttpReply reply =
-                HTTP.send("http://" + address + path, Map.of("Authorization", token.header()), bodyOrNull);
+                caller.send("http://" + address + path, Map.of("Authorization", token.header()), bodyOrNull);
             if (!reply.isOk())
             {
                 throw ErrorCode.HOST_REFUSED.exception(reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED ?

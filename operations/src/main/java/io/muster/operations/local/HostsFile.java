@@ -145,6 +145,7 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
     {
         // Without this check, a missing file would look like nodes that do not reply.
         AccessToken.read("statusTokenFile", Path.of(statusTokenFile));
-        return LocalCluster.elsewhere(nodes.stream().map(ListedNode::spec).toList(), Path.of(statusTokenFile));
+        return LocalCluster.elsewhere(
+            nodes.stream().map(ListedNode::spec).toList(), new StatusClient(Path.of(statusTokenFile)));
     }
 }

@@ -5,6 +5,7 @@ import io.muster.node.Await;
 import io.muster.node.ProgressDeadline;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.key.PageKey;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.MasterMembers;
 import io.muster.node.version.VersionTransfer;
@@ -58,16 +59,16 @@ public final class LocalCluster implements AutoCloseable
 
     LocalCluster(final ClusterPlan plan, final boolean endsWithParent, final List<LocalNode> nodes)
     {
-        this(plan, endsWithParent, nodes, plan.statusTokenFile());
+        this(plan, endsWithParent, nodes, new StatusClient(plan.statusTokenFile()));
     }
 
     private LocalCluster(
-        final ClusterPlan plan, final boolean endsWithParent, final List<LocalNode> nodes, final Path statusTokenFile)
+        final ClusterPlan plan, final boolean endsWithParent, final List<LocalNode> nodes, final StatusClient client)
     {
         this.plan = plan;
         this.endsWithParent = endsWithParent;
         this.nodes = nodes;
-        statusClient = new StatusClient(statusTokenFile);
+        statusClient = client;
     }
 
     /**
@@ -76,14 +77,21 @@ public final class LocalCluster implements AutoCloseable
      */
     public static LocalCluster ofMasters(final MasterMembers masters, final Path statusTokenFile)
     {
-        return elsewhere(masters.all().stream().map((member) -> new NodeSpec(ProcessKind.MASTER, member.memberId(),
-            member.memberId(), member.host(), member.basePort(), null, null, null)).toList(), statusTokenFile);
+        return ofMasters(masters, statusTokenFile, PageKey.beside(statusTokenFile));
+    }
+
+    /** Returns the same with a key that need not be beside the token. */
+    public static LocalCluster ofMasters(final MasterMembers masters, final Path statusTokenFile, final PageKey key)
+    {
+        final List<NodeSpec> specs = masters.all().stream().map((member) -> new NodeSpec(ProcessKind.MASTER,
+            member.memberId(), member.memberId(), member.host(), member.basePort(), null, null, null)).toList();
+        return elsewhere(specs, new StatusClient(statusTokenFile, key));
     }
 
     /** Returns the same with nodes of any kind. */
-    static LocalCluster elsewhere(final List<NodeSpec> specs, final Path statusTokenFile)
+    static LocalCluster elsewhere(final List<NodeSpec> specs, final StatusClient client)
     {
-        return new LocalCluster(null, false, specs.stream().map(LocalNode::elsewhere).toList(), statusTokenFile);
+        return new LocalCluster(null, false, specs.stream().map(LocalNode::elsewhere).toList(), client);
     }
 
     /**
@@ -225,7 +233,7 @@ public final class LocalCluster implements AutoCloseable
     /** Returns the access to the files of versions on the masters. */
     public VersionTransfer versions()
     {
-        return new VersionTransfer(MasterMembers.parse(members()).all(), statusClient.tokenFile());
+        return statusClient.versions(MasterMembers.parse(members()).all());
     }
 
     /** Returns the game types that the game nodes report. */

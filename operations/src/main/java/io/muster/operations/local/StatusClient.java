@@ -3,10 +3,14 @@ package io.muster.operations.local;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.key.PageKey;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.node.status.PageCaller;
+import io.muster.node.version.VersionTransfer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +18,7 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,17 +34,24 @@ final class StatusClient
     private static final int COMMAND_TIMEOUT_MS = 15_000;
 
     private final Path tokenFile;
+    private final PageKey key;
 
-    /** @param tokenFile contains the token of the pages; it may not exist yet. */
+    /** @param tokenFile contains the token of the pages; it may not exist yet, and neither may the key beside it. */
     StatusClient(final Path tokenFile)
     {
-        this.tokenFile = tokenFile;
+        this(tokenFile, PageKey.beside(tokenFile));
     }
 
-    /** Returns the file of the token, or an empty text while there is none. */
-    String tokenFile()
+    StatusClient(final Path tokenFile, final PageKey key)
     {
-        return Files.isRegularFile(tokenFile) ? tokenFile.toString() : "";
+        this.tokenFile = tokenFile;
+        this.key = key;
+    }
+
+    /** Returns the access to the files of versions, with the same secrets. */
+    VersionTransfer versions(final List<Member> masters)
+    {
+        return new VersionTransfer(masters, Files.isRegularFile(tokenFile) ? tokenFile.toString() : "", key);
     }
 
     /** Returns the status page, or empty when the node does not reply. */
@@ -124,7 +136,7 @@ final class StatusClient
     {
         try
         {
-            return Optional.of(HttpCaller.of(CONNECT_TIMEOUT_MS).withReplyTimeout(timeoutMs)
+            return Optional.of(new PageCaller(HttpCaller.of(CONNECT_TIMEOUT_MS).withReplyTimeout(timeoutMs), key)
                 .send("http://" + Endpoint.resolved(spec.host(), spec.statusPort()) + path, headers(), body));
         }
         catch (final IOException ex)

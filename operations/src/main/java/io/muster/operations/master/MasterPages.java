@@ -1,8 +1,10 @@
 package io.muster.operations.master;
 
 import io.muster.node.error.ErrorCode;
+import io.muster.node.key.PageKey;
 import io.muster.node.settings.MasterMembers;
 import io.muster.node.settings.MasterMembers.Member;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
 import io.muster.node.settings.StatusSettings;
 import io.muster.node.status.AccessToken;
@@ -28,24 +30,30 @@ public final class MasterPages
         this.cluster = cluster;
     }
 
-    /** Reads the addresses of the masters, and the token of their pages, from a settings file. */
+    /** Reads the addresses of the masters, and the secrets of their pages, from a settings file. */
     public static MasterPages of(final Path settingsFile)
     {
         final Settings settings = Settings.of(settingsFile, Map.of());
-        return of(
-            MasterMembers.of(settings),
-            StatusSettings.tokenFileOf(settings));
+        final Path keyFile = NodeSettings.clusterKeyFileOf(settings);
+        final MasterMembers members = MasterMembers.of(settings);
+        final String tokenFile = StatusSettings.tokenFileOf(settings);
+        return keyFile == null ? of(members, tokenFile) : of(members, tokenFile, PageKey.of(keyFile));
     }
 
     /** @param tokenFile with the token of the pages; empty if there is none. */
     public static MasterPages of(final MasterMembers members, final String tokenFile)
+    {
+        return of(members, tokenFile, PageKey.beside(Path.of(tokenFile)));
+    }
+
+    private static MasterPages of(final MasterMembers members, final String tokenFile, final PageKey key)
     {
         if (!tokenFile.isEmpty())
         {
             // Without this check, a missing file would look like masters that do not reply.
             AccessToken.read("node.statusTokenFile", Path.of(tokenFile));
         }
-        return new MasterPages(members, LocalCluster.ofMasters(members, Path.of(tokenFile)));
+        return new MasterPages(members, LocalCluster.ofMasters(members, Path.of(tokenFile), key));
     }
 
     /** Returns the pages of the masters among the processes of a cluster. */

@@ -6,6 +6,7 @@ import io.muster.master.version.VersionRoom;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.key.PageKey;
 import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.settings.MasterMembers.ReplicaPort;
 import io.muster.node.settings.StatusSettings;
@@ -78,7 +79,7 @@ class PageUploadTest
         status = new VersionFolder(folder, new VersionRoom(folder, 0, 0, 0)).addTo(new StatusPage(
             new StatusSettings(member.host(), member.port(ReplicaPort.STATUS), token), new Counters(), () -> true));
         status.start();
-        transfer = new VersionTransfer(List.of(member), token);
+        transfer = new VersionTransfer(List.of(member), token, PageKey.NONE);
         master = new PageTransfer(transfer);
     }
 
