@@ -34,18 +34,28 @@ final class PrometheusServer implements AutoCloseable
 
     PrometheusServer(final Path folder, final ClusterPlan plan, final int adminPort) throws IOException
     {
-        String config = Files.readString(MonitoringFiles.DIR.resolve("prometheus.yml")).replace(": 5s", ": 1s")
+        this(folder, configOf(plan, adminPort));
+    }
+
+    PrometheusServer(final Path folder, final String config) throws IOException
+    {
+        Files.writeString(folder.resolve("prometheus.yml"), config.replace(": 5s", ": 1s"));
+        Files.writeString(
+            folder.resolve("alerts.yml"), MonitoringFiles.rules().replaceAll("for: (15s|1m|2m)\n", "for: 0s\n"));
+        server = MusterProcess.start(folder, List.of("prometheus", "--config.file=" + folder.resolve("prometheus.yml"),
+            "--storage.tsdb.path=" + folder.resolve("samples"), "--web.listen-address=127.0.0.1:0"));
+    }
+
+    private static String configOf(final ClusterPlan plan, final int adminPort) throws IOException
+    {
+        String config = Files.readString(MonitoringFiles.DIR.resolve("prometheus.yml"))
             .replace("../../data/conf/status.token", plan.statusTokenFile().toString())
             .replace(":20090", ":" + adminPort);
         for (final NodeSpec node : plan.nodes())
         {
             config = config.replaceFirst(":\\d+(?='.*node: " + node.name() + ")", ":" + node.statusPort());
         }
-        Files.writeString(folder.resolve("prometheus.yml"), config);
-        Files.writeString(
-            folder.resolve("alerts.yml"), MonitoringFiles.rules().replaceAll("for: (15s|1m|2m)\n", "for: 0s\n"));
-        server = MusterProcess.start(folder, List.of("prometheus", "--config.file=" + folder.resolve("prometheus.yml"),
-            "--storage.tsdb.path=" + folder.resolve("samples"), "--web.listen-address=127.0.0.1:0"));
+        return config;
     }
 
     /** Waits until a query has a result. */
