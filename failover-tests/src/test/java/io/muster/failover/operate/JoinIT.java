@@ -69,7 +69,7 @@ class JoinIT
         cut();
         far.run("leave --self --config data/front.conf");
         front.process().destroy();
-        awaitStatus("\\A(?!.*(-" + number + "|Alert|alert)).*leads");
+        awaitStatus("\\A(?!.*(-" + number + "|Muster)).*leads");
 
         final String audit = home.run("audit --json");
         assertTrue(audit.contains("join front-" + number + " to us from " + FAR), audit);
@@ -122,7 +122,7 @@ class JoinIT
 
         assertTrue(JSON.readTree(home.run("status --json")).path("nodes").valueStream().anyMatch((node) ->
             node.path("name").asText().equals("game-" + number) && node.at("/status/ticks_total").asLong() > 0));
-        home.run("drain game-" + number + " --force --yes");
+        home.run("drain game-" + number + " --force --confirm game-" + number + " --yes");
         home.run("drain game-" + number + " --cancel");
     }
 
