@@ -7,6 +7,7 @@ import io.muster.failover.upgrade.MusterBuilds;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.Await;
 import io.muster.node.BuildVersion;
+import io.muster.node.key.Encryption;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.PortBlock;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +92,25 @@ class UpgradeFromReleaseIT
         operator.runWith(release, "bots --profile social --game arena --players 8 --readers 2 --seconds 10 --nodes " +
             String.join(",", operator.cluster().playerEndpoints()));
         operator.cluster().nodes().forEach((node) -> assertEquals(0, operator.restarts(node.name()), node::name));
+
+        encryptAndReplaceTheKey();
+        hero.earnACoin();
+        assertEquals(4, hero.coins());
+    }
+
+    /** Each change of the secrets comes with another step of encryption, which shows that all nodes have read it. */
+    private void encryptAndReplaceTheKey() throws IOException
+    {
+        final LocalCluster nodes = operator.cluster();
+        final String old = Files.readString(nodes.clusterKeyFile());
+        final String fresh = "5a".repeat(32) + "\n";
+        operator.whilePlayersPlay(() ->
+        {
+            KeyFileSteps.take(nodes, old, Encryption.ACCEPT, Encryption.SEND);
+            KeyFileSteps.take(nodes, old + fresh, Encryption.REQUIRE);
+            KeyFileSteps.take(nodes, fresh + old, Encryption.SEND);
+            KeyFileSteps.take(nodes, fresh, Encryption.REQUIRE);
+        });
     }
 
     @Test

@@ -1,17 +1,13 @@
 package io.muster.failover.shared;
 
+import io.muster.failover.operate.KeyFileSteps;
 import io.muster.failover.operate.Operator;
-import io.muster.node.Await;
-import io.muster.node.disk.DurableFiles;
 import io.muster.node.key.Encryption;
 import io.muster.operations.local.LocalCluster;
-import io.muster.operations.local.NodeStatus;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -30,7 +26,7 @@ class EncryptionTest
         {
             try
             {
-                take(nodes, secret, Encryption.ACCEPT, Encryption.SEND, Encryption.REQUIRE);
+                KeyFileSteps.take(nodes, secret, Encryption.ACCEPT, Encryption.SEND, Encryption.REQUIRE);
 
                 assertTrue(operator.run("status").contains("Traffic: encryption = require on all nodes"));
                 assertTrue(operator.run("promote " + operator.follower() + " --wait 2m --timeout 2m --yes")
@@ -38,27 +34,10 @@ class EncryptionTest
             }
             finally
             {
-                take(nodes, secret, Encryption.SEND, Encryption.ACCEPT, Encryption.OFF);
+                KeyFileSteps.take(nodes, secret, Encryption.SEND, Encryption.ACCEPT, Encryption.OFF);
             }
         });
 
         assertFalse(operator.run("status").contains("Traffic:"));
-    }
-
-    private static void take(final LocalCluster nodes, final String secret, final Encryption... steps)
-    {
-        Stream.of(steps).forEach((step) ->
-        {
-            try
-            {
-                DurableFiles.writeSecret(nodes.clusterKeyFile(), secret + "encryption = " + step.word() + "\n");
-            }
-            catch (final IOException ex)
-            {
-                throw new UncheckedIOException(ex);
-            }
-            nodes.nodes().forEach((node) -> Await.until(Operator.COMMAND_S, () -> step + " on " + node, () ->
-                nodes.status(node).filter((it) -> it.number(NodeStatus.ENCRYPTION) == step.ordinal()).isPresent()));
-        });
     }
 }
