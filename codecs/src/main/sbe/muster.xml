@@ -5137,6 +5137,7 @@
         <field name="version" id="1" type="Keyword"/>
         <field name="nodeId" id="2" type="int32" description="The sender"/>
         <field name="isDeployed" id="3" type="BooleanType" description="TRUE for the current version, and FALSE for the own jars of the node"/>
+        <field name="roundTripMs" id="100" type="int32" sinceVersion="7" description="From the sender to the leader of the masters; 0 for a node without node.region"/>
         <group name="methods" id="4" dimensionType="groupSizeEncoding">
             <field name="trigger" id="5" type="Trigger"/>
             <data name="name" id="6" type="keyString" description="As in RunCall"/>
@@ -5266,6 +5267,7 @@
     <sbe:message name="RegionRecord" id="1102" semanticType="master>master" sinceVersion="7" description="The last SetRegion of a node">
         <field name="nodeId" id="1" type="int64"/>
         <field name="regionHash" id="2" type="int64" description="As in NodeRecord"/>
+        <field name="silentMs" id="6" type="int64" description="The last time at which the whole region had been silent for half a lease, or 0"/>
         <field name="heldUntilMs" id="5" type="int64" description="The time until which the commands of the node may wait for its region; -1 from its suspension until its next command"/>
         <field name="nextHashes" id="3" type="RegionHashes" description="Of the next regions, padded with zeros"/>
         <field name="name" id="4" type="RegionName"/>
@@ -5277,5 +5279,6 @@
     <sbe:message name="RegionProbed" id="1104" semanticType="game>session" sinceVersion="7" description="The reply to ProbeRegion">
         <field name="sentNs" id="1" type="int64" description="From ProbeRegion"/>
         <field name="nodeId" id="2" type="int32" description="The sender"/>
+        <field name="roundTripMs" id="3" type="int32" description="As in ServicesOffered"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -360,6 +360,10 @@ final class Ledger implements FrameListener
         {
             ackedInputSeq++;
             inputs.onAcked(ackedInputSeq, nowNs);
+            if (ackedInputSeq < lastInputSeq)
+            {
+                metrics.phases().onStall(inputs.startNs(ackedInputSeq, nowNs), nowNs);
+            }
         }
     }
 

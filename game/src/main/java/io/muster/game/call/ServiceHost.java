@@ -2,12 +2,15 @@ package io.muster.game.call;
 
 import io.muster.codecs.CallFaultedDecoder;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.ServicesOfferedEncoder;
 import io.muster.game.report.HostListener;
 import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.ServiceMethod;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.version.LoadedVersion;
 import io.muster.game.version.VersionReports;
+import io.muster.node.peer.LinkQuality;
 import io.muster.node.time.RunClock;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntHashSet;
@@ -47,6 +50,7 @@ public final class ServiceHost
     private final Map<LaneId, MethodLane> lanes = new LinkedHashMap<>();
     private final Map<String, Long> crashedNs = new HashMap<>();
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private final ServicesOfferedEncoder offerFields = new ServicesOfferedEncoder();
     private final ServiceTools tools;
     private final VersionReports versions;
     private final HostListener reports;
@@ -236,6 +240,7 @@ public final class ServiceHost
             offerPauseNs = Math.min(2 * offerPauseNs, OFFER_NS_MAX);
             lanes.values().removeIf((it) -> it.prune(runningNs));
             view.wrap(offer);
+            offerFields.wrap(view, MessageHeaderEncoder.ENCODED_LENGTH).roundTripMs(LinkQuality.roundTripMs());
             for (final IntHashSet.IntIterator nodes = worldNodes.iterator(); nodes.hasNext();)
             {
                 toNodes.onMessage(nodes.nextValue(), view, 0, offer.length);

@@ -1,6 +1,7 @@
 package io.muster.game.host;
 
 import io.aeron.logbuffer.FragmentHandler;
+import io.muster.node.peer.LinkQuality;
 import io.muster.node.play.PlayPeers;
 import io.muster.node.play.TickPace;
 import io.muster.node.time.RunClock;
@@ -30,6 +31,12 @@ public interface PlayPort extends AutoCloseable
     default boolean hasRoom(final int nodeId)
     {
         return true;
+    }
+
+    /** Returns the round trip of this machine to the masters, as {@link LinkQuality#roundTripMs} does. */
+    default int masterRoundTripMs()
+    {
+        return LinkQuality.roundTripMs();
     }
 
     /** As {@link PlayPeers#poll}. */

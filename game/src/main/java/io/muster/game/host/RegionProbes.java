@@ -28,7 +28,8 @@ final class RegionProbes
     void on(final DirectBuffer buffer, final int offset)
     {
         probe.wrapAndApplyHeader(buffer, offset, probeHeader);
-        reply.wrapAndApplyHeader(packet, 0, replyHeader).sentNs(probe.sentNs()).nodeId(nodeId);
+        reply.wrapAndApplyHeader(packet, 0, replyHeader).sentNs(probe.sentNs()).nodeId(nodeId)
+            .roundTripMs(port.masterRoundTripMs());
         port.offer(probe.nodeId(), packet, 0, packet.capacity());
     }
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * The round trip and the loss between a node of a region and the leader of the masters. As with ping, a probe counts as
  * lost if either direction drops a packet. Owned by the thread of the media driver.
  */
-final class LinkQuality
+public final class LinkQuality
 {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     /** A probe without a reply after this time is lost. The next probe waits for that. */
@@ -18,6 +18,9 @@ final class LinkQuality
     private static final int PROBES = 500;
     private static final int RISE_DIVISOR = 8;
     private static final double MILLION = 1e6;
+
+    /** The nodes of one process share a link, but only one of them has its counters. */
+    private static volatile int processRoundTripMs;
 
     private final AtomicCounter roundTripUs;
     private final AtomicCounter lossPpm;
@@ -31,6 +34,12 @@ final class LinkQuality
     {
         roundTripUs = counters.counter("link_round_trip_us", "round trip to the leader; only with node.region");
         lossPpm = counters.counter("link_loss_ppm", "recent probes of the leader without a reply, in a million");
+    }
+
+    /** Returns the round trip of this process; 0 if it is not measured. Any thread may call this. */
+    public static int roundTripMs()
+    {
+        return processRoundTripMs;
     }
 
     /** True if the caller must send a probe with this timestamp now. */
@@ -60,6 +69,7 @@ final class LinkQuality
             roundTripNs = roundTripNs == 0 ? sampleNs :
                 Math.min(sampleNs, roundTripNs + (sampleNs - roundTripNs) / RISE_DIVISOR);
             roundTripUs.setRelease(TimeUnit.NANOSECONDS.toMicros(roundTripNs));
+            processRoundTripMs = (int)TimeUnit.NANOSECONDS.toMillis(roundTripNs);
         }
     }
 

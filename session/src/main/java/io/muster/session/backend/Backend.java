@@ -1,5 +1,6 @@
 package io.muster.session.backend;
 
+import io.muster.node.peer.LinkQuality;
 import org.agrona.DirectBuffer;
 
 /**
@@ -18,6 +19,12 @@ public interface Backend extends AutoCloseable
     default boolean isMasterLate(final long nowNs)
     {
         return !isRegistered();
+    }
+
+    /** Returns the round trip of this machine to the masters, as {@link LinkQuality#roundTripMs} does. */
+    default int masterRoundTripMs()
+    {
+        return LinkQuality.roundTripMs();
     }
 
     /** Returns the highest log position seen in events. */

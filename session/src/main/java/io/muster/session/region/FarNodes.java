@@ -23,6 +23,9 @@ final class FarNodes
     private static final long MARGIN_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int MARGIN_DIVISOR = 5;
     private static final int RISE_DIVISOR = 8;
+    /** Nodes whose round trips to the masters differ by at most this time are equally near to them. */
+    private static final int NEAR_MS = 10;
+    private static final int UNKNOWN_MS = Integer.MAX_VALUE;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ProbeRegionEncoder probe = new ProbeRegionEncoder();
@@ -31,7 +34,6 @@ final class FarNodes
     private final List<FarNode> nodes = new ArrayList<>();
     private final Backend backend;
     private final int ownNodeId;
-    private long heardNs;
 
     FarNodes(final Backend backend, final int ownNodeId)
     {
@@ -44,8 +46,12 @@ final class FarNodes
         if (find(nodeId) == null)
         {
             nodes.add(new FarNode(nodeId, nowNs));
-            heardNs = nowNs;
         }
+    }
+
+    void clear()
+    {
+        nodes.clear();
     }
 
     void remove(final int nodeId)
@@ -63,7 +69,7 @@ final class FarNodes
             node.roundTripNs = node.roundTripNs == 0 ? sampleNs :
                 Math.min(sampleNs, node.roundTripNs + node.roundTripNs / RISE_DIVISOR);
             node.heardNs = nowNs;
-            heardNs = nowNs;
+            node.toMastersMs = Math.max(0, reply.roundTripMs());
         }
     }
 
@@ -96,10 +102,23 @@ final class FarNodes
         return node != null && nowNs - node.heardNs >= SILENT_NS;
     }
 
-    /** Returns the time since the last reply of any node; 0 without nodes. */
-    long silentNs(final long nowNs)
+    /**
+     * True if the nodes beside the masters are all silent. Other regions may share the broken link, so their replies
+     * prove nothing. False for a node that is nearer to the masters than all far nodes.
+     */
+    boolean isHomeSilent(final long nowNs)
     {
-        return nodes.isEmpty() ? 0 : nowNs - heardNs;
+        int leastMs = UNKNOWN_MS;
+        for (int i = 0; i < nodes.size(); i++)
+        {
+            leastMs = Math.min(leastMs, nodes.get(i).toMastersMs);
+        }
+        boolean isSilent = leastMs != UNKNOWN_MS && leastMs <= backend.masterRoundTripMs() + NEAR_MS;
+        for (int i = 0; i < nodes.size(); i++)
+        {
+            isSilent &= nodes.get(i).toMastersMs - leastMs > NEAR_MS || nowNs - nodes.get(i).heardNs >= SILENT_NS;
+        }
+        return isSilent;
     }
 
     private FarNode find(final int nodeId)
@@ -120,6 +139,7 @@ final class FarNodes
         private long heardNs;
         /** 0 until the first reply. */
         private long roundTripNs;
+        private int toMastersMs = UNKNOWN_MS;
 
         FarNode(final int nodeId, final long nowNs)
         {

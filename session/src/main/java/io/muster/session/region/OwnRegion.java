@@ -26,7 +26,7 @@ import java.util.function.BiConsumer;
 /**
  * Reports the region of this node and its neighbours, and notices when the region is cut off.
  * <p>
- * The region is <em>cut off</em> while neither the masters nor any game node of another region reply. Silent masters
+ * The region is <em>cut off</em> while neither the masters nor the game nodes beside them reply. Silent masters
  * alone are an election or an outage, through which requests wait. The order of the neighbours changes when they fall
  * silent, so a command then waits for the masters also on an idle node. Players stay connected and play on, until the
  * master must have given up their seats. Then their connections close, so that they go to another region.
@@ -52,6 +52,8 @@ public final class OwnRegion implements Feature
     private boolean isReported;
     private boolean isBack;
     private boolean isCut;
+    /** The time at which the present cut was noticed. The other regions may have been silent for much longer. */
+    private long cutNs;
     private long probeNs;
     private long keptNs = Long.MAX_VALUE;
 
@@ -92,6 +94,7 @@ public final class OwnRegion implements Feature
     {
         isReported = false;
         isBack = false;
+        farNodes.clear();
         report();
     }
 
@@ -170,13 +173,14 @@ public final class OwnRegion implements Feature
             isReported &= replying.equals(reported);
             report();
         }
-        isCut = isOn && farNodes.silentNs(nowNs) >= FarNodes.SILENT_NS && backend.isMasterLate(nowNs);
+        cutNs = isCut ? cutNs : nowNs;
+        isCut = isOn && backend.isMasterLate(nowNs) && farNodes.isHomeSilent(nowNs);
     }
 
     @Override
     public void sweep(final Player player, final long nowNs)
     {
-        if (isCut && farNodes.silentNs(nowNs) >= keptNs)
+        if (isCut && nowNs - cutNs >= keptNs - FarNodes.SILENT_NS)
         {
             close.accept(player, codeFor(player));
         }

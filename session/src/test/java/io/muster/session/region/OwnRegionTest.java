@@ -22,6 +22,8 @@ import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,13 +34,14 @@ import java.util.stream.Collectors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** This node is in the region eu. The game nodes 21 and 22 are in two other regions. */
+/** This node is in the region eu. The game node 21 is beside the masters, and 22 in a third region. */
 class OwnRegionTest
 {
     private static final long KEPT_MS = 9_000;
 
     private final SessionFixture fixture = new SessionFixture("node.region", "eu");
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private int homeToMastersMs;
 
     @BeforeEach
     void register()
@@ -102,8 +105,14 @@ class OwnRegionTest
     void shouldRefuseRequestsAndLoginsWhileCutOffAndCloseWhenTheSeatsAreGivenUp()
     {
         final RawPlayer player = fixture.loggedIn(500);
+        reply(21, 100);
         fixture.backend.isMasterLate = true;
-        pass(2_100);
+        for (int i = 0; i < 3; i++)
+        {
+            reply(22, 30);
+            pass(700);
+        }
+        fixture.backend.commands.clear();
         fixture.expectMessage(player, OutagesDecoder.TEMPLATE_ID);
 
         player.sendMessage(PlayerFrameEncoder.create(1, "arena", 2));
@@ -111,7 +120,7 @@ class OwnRegionTest
         final RawPlayer newcomer = fixture.connect();
         newcomer.sendMessage(PlayerFrameEncoder.login(501, "newcomer"));
         fixture.expectClosing(newcomer, RefusalCode.REGION_CUT);
-        assertTrue(fixture.backend.commands.isEmpty());
+        assertTrue(fixture.backend.commands.stream().allMatch((it) -> it.templateId() == SetRegionDecoder.TEMPLATE_ID));
 
         pass(KEPT_MS - 2_000);
         fixture.expectClosing(player, RefusalCode.REGION_CUT);
@@ -127,6 +136,24 @@ class OwnRegionTest
             reply(21, 100);
             pass(1_000);
         }
+        fixture.backend.commands.clear();
+
+        player.sendMessage(PlayerFrameEncoder.create(1, "arena", 2));
+        assertEquals(UserRequestDecoder.TEMPLATE_ID, fixture.command().templateId());
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "0, 1000", "100, 20000" })
+    void shouldKeepItsPlayersThroughAnElectionOrBesideTheMasters(final int othersToMastersMs, final long outageMs)
+    {
+        final RawPlayer player = fixture.loggedIn(500);
+        homeToMastersMs = othersToMastersMs;
+        reply(21, 100);
+        pass(KEPT_MS);
+        fixture.backend.isMasterLate = true;
+        pass(outageMs);
+        fixture.backend.isMasterLate = false;
+        pass(10);
         fixture.backend.commands.clear();
 
         player.sendMessage(PlayerFrameEncoder.create(1, "arena", 2));
@@ -184,6 +211,7 @@ class OwnRegionTest
     {
         final ExpandableArrayBuffer packet = new ExpandableArrayBuffer();
         fixture.backend.enqueuePacket(packet, new RegionProbedEncoder().wrapAndApplyHeader(packet, 0, header)
-            .nodeId(nodeId).sentNs(fixture.nowNs() - TimeUnit.MILLISECONDS.toNanos(roundTripMs)).encodedLength());
+            .nodeId(nodeId).roundTripMs(nodeId == 21 ? homeToMastersMs : 200)
+            .sentNs(fixture.nowNs() - TimeUnit.MILLISECONDS.toNanos(roundTripMs)).encodedLength());
     }
 }

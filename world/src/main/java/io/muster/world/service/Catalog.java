@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +33,8 @@ final class Catalog
     /** The offer of a node counts for so long after it was heard, measured when another offer arrives. */
     private static final long KEPT_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Nodes whose round trips to the masters differ by at most this time are equally near. */
+    private static final int NEAR_MS = 10;
     private static final String DOCUMENT = "catalog";
 
     /** The offer from the store, which no node has made to this one. */
@@ -68,7 +71,7 @@ final class Catalog
         }
     }
 
-    private record Offer(long version, List<Method> methods, long heardNs, boolean isUp)
+    private record Offer(long version, List<Method> methods, long heardNs, boolean isUp, int roundTripMs)
     {
     }
 
@@ -120,6 +123,15 @@ final class Catalog
             .map(Map.Entry::getKey).toList();
     }
 
+    /** Leaves out the nodes of far regions. A run there would cost each player the round trip, and fail in a cut. */
+    List<Integer> nearestOf(final List<Integer> nodeIds)
+    {
+        final Map<Integer, Offer> up = live;
+        final ToIntFunction<Integer> distance = (it) -> up.containsKey(it) ? up.get(it).roundTripMs : Short.MAX_VALUE;
+        final int leastMs = nodeIds.stream().mapToInt(distance).min().orElse(0);
+        return nodeIds.stream().filter((it) -> distance.applyAsInt(it) - leastMs <= NEAR_MS).toList();
+    }
+
     void on(final ServicesOfferedDecoder packet, final long nowNs)
     {
         final long version = packet.version();
@@ -130,13 +142,14 @@ final class Catalog
             .forEach((it) -> offered.add(new Method(it.trigger(), it.name(), it.label(), it.schedule(), it.zone())));
         offers.values().removeIf((it) -> nowNs - it.heardNs > KEPT_NS || isDeployed && it.version != version ||
             !it.isUp && !offered.isEmpty() && it.version == Keyword.NONE);
-        offers.put(nodeId, new Offer(version, offered, nowNs, true));
+        offers.put(nodeId, new Offer(version, offered, nowNs, true, Math.max(0, packet.roundTripMs())));
         update();
     }
 
     void onNodeGone(final int nodeId)
     {
-        if (offers.computeIfPresent(nodeId, (same, it) -> new Offer(it.version, it.methods, it.heardNs, false)) != null)
+        if (offers.computeIfPresent(
+            nodeId, (same, it) -> new Offer(it.version, it.methods, it.heardNs, false, 0)) != null)
         {
             update();
         }
@@ -166,7 +179,7 @@ final class Catalog
         {
             if (offers.values().stream().allMatch((it) -> it.version == Keyword.NONE))
             {
-                offers.put(STORED, new Offer(Keyword.NONE, loaded, nowNs, false));
+                offers.put(STORED, new Offer(Keyword.NONE, loaded, nowNs, false, 0));
                 update();
             }
             switched = hooksOf(loaded).contains(true) ? List.of() : switched;

@@ -89,7 +89,7 @@ final class Runners
         final List<Integer> all = catalog.nodesWith(run.request.trigger(), run.request.name());
         final List<Integer> replying =
             all.stream().filter((it) -> avoidedUntilNs.getOrDefault(it, Long.MIN_VALUE) <= pauses.nowNs()).toList();
-        final List<Integer> nodes = !replying.isEmpty() ? replying :
+        final List<Integer> nodes = !replying.isEmpty() ? catalog.nearestOf(replying) :
             all.stream().min(Comparator.comparing(avoidedUntilNs::get)).stream().toList();
         run.sentNs = pauses.nowNs();
         final long caller =

@@ -37,15 +37,28 @@ class RunnersTest
     @BeforeEach
     void offer()
     {
-        for (final int nodeId : NODES)
-        {
-            final ServicesOfferedEncoder offer = new ServicesOfferedEncoder()
-                .wrapAndApplyHeader(new ExpandableArrayBuffer(), 0, new MessageHeaderEncoder())
-                .version(1).nodeId(nodeId).isDeployed(BooleanType.TRUE);
-            offer.methodsCount(1).next().trigger(Trigger.CHAT).name("").label("club.said").schedule("").zone("");
-            catalog.on(
-                new ServicesOfferedDecoder().wrapAndApplyHeader(offer.buffer(), 0, new MessageHeaderDecoder()), 0);
-        }
+        NODES.forEach((nodeId) -> offer(nodeId, 0));
+    }
+
+    private void offer(final int nodeId, final int roundTripMs)
+    {
+        final ServicesOfferedEncoder offer = new ServicesOfferedEncoder()
+            .wrapAndApplyHeader(new ExpandableArrayBuffer(), 0, new MessageHeaderEncoder())
+            .version(1).nodeId(nodeId).isDeployed(BooleanType.TRUE).roundTripMs(roundTripMs);
+        offer.methodsCount(1).next().trigger(Trigger.CHAT).name("").label("club.said").schedule("").zone("");
+        catalog.on(new ServicesOfferedDecoder().wrapAndApplyHeader(offer.buffer(), 0, new MessageHeaderDecoder()), 0);
+    }
+
+    @Test
+    void shouldUseAFarRegionOnlyWhileNoNearNodeReplies()
+    {
+        offer(22, 4);
+        offer(23, 100);
+        LongStream.range(1, 30).forEach((account) -> run(runners, account));
+        assertEquals(Set.of(21, 22), Set.copyOf(receivers()));
+
+        advance(() -> {});
+        assertTrue(receivers().contains(23));
     }
 
     @Test

@@ -56,6 +56,13 @@ public final class InputTimer
         record(startsNs[(int)(seq % INPUTS_STORED)], nowNs);
     }
 
+    /** Returns the time at which an input was sent, or the present time if its round trip is left out. */
+    public long startNs(final long seq, final long nowNs)
+    {
+        final long startNs = startsNs[(int)(seq % INPUTS_STORED)];
+        return startNs == IGNORED ? nowNs : startNs;
+    }
+
     void record(final long startNs, final long endNs)
     {
         if (roundTrips != null && startNs != IGNORED)

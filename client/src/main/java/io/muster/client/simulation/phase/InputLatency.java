@@ -6,7 +6,7 @@ package io.muster.client.simulation.phase;
  * @param inputs number of acknowledged inputs.
  * @param p50Us  median, in microseconds.
  * @param p99Us  99th percentile, in microseconds.
- * @param maxUs  the longest, in microseconds.
+ * @param maxUs  the longest of an input that a further input has followed, in microseconds.
  */
 public record InputLatency(long inputs, long p50Us, long p99Us, long maxUs)
 {

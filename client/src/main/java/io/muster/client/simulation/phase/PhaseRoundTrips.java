@@ -13,6 +13,7 @@ public final class PhaseRoundTrips
     private static final int DIGITS = 3;
 
     private final Histogram[] histograms = new Histogram[FaultPhase.values().length];
+    private final long[] stallsNs = new long[FaultPhase.values().length];
     private FaultPhase phase = FaultPhase.UNDEFINED;
     private FaultPhase previous = FaultPhase.UNDEFINED;
     private long changedNs;
@@ -44,6 +45,16 @@ public final class PhaseRoundTrips
         histograms[sentPhase.ordinal()].recordValue(Math.max(0, nowNs - sentNs));
     }
 
+    /**
+     * Records the wait of an input behind which the player has sent another. The last input of a seat does not count,
+     * since its game may have ended.
+     */
+    public void onStall(final long sentNs, final long nowNs)
+    {
+        final int index = (sentNs - changedNs >= 0 ? phase : previous).ordinal();
+        stallsNs[index] = Math.max(stallsNs[index], nowNs - sentNs);
+    }
+
     /** Returns the round trips of the inputs that were sent in a phase. */
     public InputLatency latency(final FaultPhase of)
     {
@@ -52,6 +63,6 @@ public final class PhaseRoundTrips
             histogram.getTotalCount(),
             TimeUnit.NANOSECONDS.toMicros(histogram.getValueAtPercentile(50)),
             TimeUnit.NANOSECONDS.toMicros(histogram.getValueAtPercentile(99)),
-            TimeUnit.NANOSECONDS.toMicros(histogram.getMaxValue()));
+            TimeUnit.NANOSECONDS.toMicros(stallsNs[of.ordinal()]));
     }
 }

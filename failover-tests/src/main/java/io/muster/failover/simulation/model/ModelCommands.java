@@ -136,6 +136,7 @@ final class ModelCommands
         from.isSuspended &= from.kind != NodeKind.SESSION || command.isBack() != BooleanType.TRUE;
         command.nextRegions().forEach(SetRegionDecoder.NextRegionsDecoder::sbeSkip);
         from.region = command.region();
+        from.regionSilentMs = 0;
         model.foreign.passOver();
     }
 

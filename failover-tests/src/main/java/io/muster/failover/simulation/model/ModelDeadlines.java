@@ -65,7 +65,15 @@ final class ModelDeadlines
             }
         }
         nodes.finish();
+        model.nodes.values().stream().filter((it) -> it.isUp && isSilent(it.region))
+            .forEach((it) -> it.regionSilentMs = model.nowMs);
         stopReclaimTimes();
+    }
+
+    private boolean isSilent(final String region)
+    {
+        return !region.isEmpty() && model.nodes.values().stream().noneMatch((it) ->
+            it.isUp && it.region.equals(region) && model.nowMs - it.lastContactMs < model.settings.leaseMs() / 2);
     }
 
     /** Saved games wait without a limit while no game node serves. */
@@ -97,9 +105,9 @@ final class ModelDeadlines
 
     private void enforce(final ModelNode node)
     {
-        final boolean isKept = !node.instances.isEmpty() || node.isSuspended && node.suspectedMs < node.lastContactMs ||
-            !node.region.isEmpty() && model.nodes.values().stream().noneMatch((it) -> it.isUp &&
-            it.region.equals(node.region) && model.nowMs - it.lastContactMs < model.settings.leaseMs() / 2);
+        final boolean isKept = !node.instances.isEmpty() ||
+            node.kind == NodeKind.GAME && node.isSuspended && node.suspectedMs < node.lastContactMs ||
+            node.regionSilentMs > Math.max(0, model.nowMs - 2 * model.settings.leaseMs());
         if (node.isUp && isKept && model.featureLevel >= FeatureLevel.SURVIVAL &&
             model.nowMs - node.lastContactMs < model.settings.leaseMs() + model.settings.reclaimMs())
         {

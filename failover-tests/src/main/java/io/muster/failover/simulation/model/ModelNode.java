@@ -47,6 +47,8 @@ public final class ModelNode
     boolean isSuspended;
     /** From SetRegion, or empty. */
     String region = "";
+    /** The last time at which its whole region had been silent for half a lease, or 0. */
+    long regionSilentMs;
     long suspectedMs;
     /** The incarnation whose saved games the node has yet to resume, or 0. */
     long savedIncarnation;
@@ -77,6 +79,7 @@ public final class ModelNode
     {
         incarnation = newIncarnation;
         region = "";
+        regionSilentMs = 0;
         isUp = true;
         isOverflowed = false;
         lastContactMs = nowMs;

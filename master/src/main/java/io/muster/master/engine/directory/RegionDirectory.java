@@ -31,7 +31,7 @@ public final class RegionDirectory
         new TableDefinition("regions", RegionRecordDecoder.TEMPLATE_ID, RegionRecordDecoder.BLOCK_LENGTH)
         .limit(EngineSettings.NODES_MAX)
         .neverWarns()
-        .recordBytes(160)
+        .recordBytes(168)
         .firstLevel(Capability.REGIONS.level());
 
     private static final Field ID = REGIONS.id("node", RegionRecordDecoder.nodeIdEncodingOffset(), Long.BYTES);
@@ -39,6 +39,8 @@ public final class RegionDirectory
         REGIONS.text("region", RegionRecordDecoder.nameEncodingOffset(), RegionRecordDecoder.nameLength());
     private static final Field HASH =
         REGIONS.internal("hash", RegionRecordDecoder.regionHashEncodingOffset(), Long.BYTES);
+    private static final Field SILENT_MS =
+        REGIONS.internal("silent-ms", RegionRecordDecoder.silentMsEncodingOffset(), Long.BYTES);
     private static final Field HELD_UNTIL_MS =
         REGIONS.internal("held-until-ms", RegionRecordDecoder.heldUntilMsEncodingOffset(), Long.BYTES);
     private static final List<Field> NEXT = IntStream.range(0, NEXT_MAX).mapToObj((i) -> REGIONS.internal(
@@ -172,25 +174,46 @@ public final class RegionDirectory
         {
             return rank == 0 ? region : 0;
         }
-        int record = slab.next(0);
-        while (record != NONE && (slab.get(record, HASH) != region || slab.get(record, NEXT.get(0)) == 0))
+        int record = NONE;
+        for (int next = slab.next(0); next != NONE; next = slab.next(next + 1))
         {
-            record = slab.next(record + 1);
+            if (slab.get(next, HASH) == region && slab.get(next, NEXT.get(0)) != 0 &&
+                (record == NONE || !nodes.at(record).isUp()))
+            {
+                record = next;
+            }
         }
         return record == NONE ? 0 : slab.get(record, NEXT.get(rank - 1));
     }
 
-    /** True if a node has a region, and no node of that region that is up has sent anything after a time. */
-    public boolean isSilentSince(final Node node, final long sinceMs)
+    /** Notes the time for each node whose whole region has sent nothing after another time. */
+    public void noteSilence(final long sinceMs, final long nowMs)
     {
-        final long region = of(node);
-        for (Node other = nodes.first(); other != null && region != 0; other = nodes.next(other))
+        for (int record = slab.next(0); record != NONE; record = slab.next(record + 1))
         {
-            if (of(other) == region && other.isUp() && other.lastContactMs() > sinceMs)
+            final Node node = nodes.at(record);
+            if (node.isUp() && node.lastContactMs() <= sinceMs && isSilentSince(slab.get(record, HASH), sinceMs))
+            {
+                slab.put(record, SILENT_MS, nowMs);
+            }
+        }
+    }
+
+    private boolean isSilentSince(final long region, final long sinceMs)
+    {
+        for (Node node = nodes.first(); node != null; node = nodes.next(node))
+        {
+            if (of(node) == region && node.isUp() && node.lastContactMs() > sinceMs)
             {
                 return false;
             }
         }
-        return region != 0;
+        return true;
+    }
+
+    /** True if {@link #noteSilence} has found the region of a node silent after a time. */
+    public boolean wasSilentAfter(final Node node, final long afterMs)
+    {
+        return slab.isLive(node.slot()) && slab.get(node.slot(), SILENT_MS) > Math.max(0, afterMs);
     }
 }

@@ -274,6 +274,12 @@ public final class Placement
         return instance;
     }
 
+    /** Returns the region of the selected node, or 0. */
+    long selectedRegion()
+    {
+        return regions.of(node);
+    }
+
     /** Returns the number of seats for the instance. */
     public int seats()
     {

@@ -18,6 +18,7 @@ import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.directory.RegionDirectory;
 import io.muster.master.engine.directory.RoomDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
@@ -54,6 +55,7 @@ public final class SeatRequests
     private final ClientTypes clientTypes;
     private final FeatureLevel level;
     private final NodeDirectory nodes;
+    private final RegionDirectory regions;
     private final Placement placement;
     private final CreateRate rate;
     private final SeatAssigner seats;
@@ -84,6 +86,7 @@ public final class SeatRequests
         clientTypes = directories.clientTypes();
         level = directories.settings().level();
         nodes = directories.nodes();
+        regions = directories.regions();
         this.placement = placement;
         rate = new CreateRate(directories);
         this.seats = seats;
@@ -154,11 +157,32 @@ public final class SeatRequests
         return refusal != RefusalCode.NONE ? refusal : wanted.refusal();
     }
 
-    /** Returns the oldest open room that was created by an equal request, or NONE. */
+    /** Returns an open room of the nearest region, or NONE if a new room would be nearer. */
     private int openRoom(final int user)
     {
+        final long home = placement.regionOf(user, companions);
+        if (home == 0)
+        {
+            return openRoom(user, 0);
+        }
+        for (int rank = 0;; rank++)
+        {
+            final long region = regions.nearest(home, rank);
+            final boolean mayStart =
+                placement.findIn(region, wanted.typeHead(), wanted.typeTail(), wanted.seats()) == RefusalCode.NONE;
+            final int instance = openRoom(user, region == 0 && mayStart ? placement.selectedRegion() : region);
+            if (instance != InstanceDirectory.NONE || mayStart || region == 0)
+            {
+                return instance;
+            }
+        }
+    }
+
+    /** Returns the oldest open room of a region that was created by an equal request, or NONE. */
+    private int openRoom(final int user, final long region)
+    {
         final int type = gameTypes.numberOf(wanted.typeHead(), wanted.typeTail());
-        final long key = keyOf(user, placement.seatsOf(wanted.typeHead(), wanted.typeTail(), wanted.seats()));
+        final long key = keyOf(region, placement.seatsOf(wanted.typeHead(), wanted.typeTail(), wanted.seats()));
         int instance = rooms.openAfter(key, 0);
         for (int tried = 0; instance != InstanceDirectory.NONE && tried < ROOMS_TRIED_MAX; tried++)
         {
@@ -173,10 +197,9 @@ public final class SeatRequests
         return InstanceDirectory.NONE;
     }
 
-    /** Requests from different regions are not equal, so that join or create finds no far room. */
-    private long keyOf(final int user, final int seatsMax)
+    /** @param region of the room; 0 if the room or its creator has none. */
+    private long keyOf(final long region, final int seatsMax)
     {
-        final long region = placement.regionOf(user, companions);
         return region == 0 ? wanted.key(seatsMax) : Hash64.of(wanted.key(seatsMax), region) | 1;
     }
 
@@ -197,7 +220,8 @@ public final class SeatRequests
             // The versions of a game may have other defaults, and join or create must find the rooms of all.
             final int seatsMax = instances.versions().gameOf(instance) == InstanceDirectory.NONE ?
                 placement.seats() : placement.seatsOf(wanted.typeHead(), wanted.typeTail(), wanted.seats());
-            rooms.setOptions(instance, keyOf(user, seatsMax), code, isUnlisted);
+            final long region = placement.regionOf(user, companions) == 0 ? 0 : placement.selectedRegion();
+            rooms.setOptions(instance, keyOf(region, seatsMax), code, isUnlisted);
         }
         gameEvents.startInstance(instance, seedOf(instances.id(instance), clock.timestampMs()), wanted, Keyword.NONE);
         offer(user, instance, wanted.joinData());

@@ -66,9 +66,8 @@ public final class Suspensions implements Feature
     public boolean keep(final Node node)
     {
         final EngineSettings times = settings.inForce();
-        final boolean isKept = (node.kind() == NodeKind.GAME && node.load() > 0 ||
-            node.isSuspended() && !node.isSuspected() ||
-            regions.isSilentSince(node, clock.nowMs() - times.leaseMs() / 2)) &&
+        final boolean isKept = (isCutOff(node) ||
+            node.kind() == NodeKind.GAME && (node.load() > 0 || node.isSuspended() && !node.isSuspected())) &&
             settings.level().inForce() >= FeatureLevel.SURVIVAL &&
             clock.nowMs() - node.lastContactMs() < times.leaseMs() + times.reclaimMs();
         if (isKept)
@@ -77,6 +76,18 @@ public final class Suspensions implements Feature
             regions.setHeldUntilMs(node, node.isStopped() ? 0 : UNTIL_NEXT_COMMAND);
         }
         return isKept;
+    }
+
+    /** The nodes of a region do not return at the same moment, so each has two leases after the first. */
+    private boolean isCutOff(final Node node)
+    {
+        return regions.wasSilentAfter(node, clock.nowMs() - 2 * settings.inForce().leaseMs());
+    }
+
+    @Override
+    public void tick()
+    {
+        regions.noteSilence(clock.nowMs() - settings.inForce().leaseMs() / 2, clock.nowMs());
     }
 
     /**
@@ -168,11 +179,9 @@ public final class Suspensions implements Feature
     @Override
     public void onNodeLost(final Node lost)
     {
-        final EngineSettings times = settings.inForce();
-        if (lost.kind() == NodeKind.SESSION && lost.isOverflowed() &&
-            regions.isSilentSince(lost, clock.nowMs() - times.leaseMs() / 2))
+        if (lost.kind() == NodeKind.SESSION && lost.isOverflowed() && isCutOff(lost))
         {
-            users.restartGrace(clock.nowMs() + times.reclaimMs());
+            users.restartGrace(clock.nowMs() + settings.inForce().reclaimMs());
         }
     }
 

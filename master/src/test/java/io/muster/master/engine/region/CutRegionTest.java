@@ -95,6 +95,20 @@ class CutRegionTest
     }
 
     @Test
+    void shouldWaitTwoLeasesForASessionNodeThatReturnsAfterItsRegion()
+    {
+        fixture.cut(US, 2_500);
+        for (int i = 0; i < 7; i++)
+        {
+            assertTrue(fixture.node(US).isUp());
+            fixture.node(12).heartbeat();
+            fixture.cut(US, i < 5 ? 1_000 : 500);
+        }
+
+        assertFalse(fixture.node(US).isUp());
+    }
+
+    @Test
     void shouldNotLetALoginFromTheTimeOfTheCutTakeAUserBack()
     {
         fixture.cut(US, 5_000);

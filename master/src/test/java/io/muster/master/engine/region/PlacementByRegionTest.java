@@ -15,6 +15,7 @@ import io.muster.codecs.PutQueueEncoder;
 import io.muster.codecs.RoomsFoundDecoder;
 import io.muster.codecs.TravelEncoder;
 import io.muster.codecs.VersionLoadedEncoder;
+import io.muster.master.engine.BatchBuilder;
 import io.muster.master.engine.TestNode;
 import io.muster.master.outbound.PendingQuery;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -55,13 +56,38 @@ class PlacementByRegionTest
     }
 
     @Test
-    void shouldJoinOnlyRoomsThatPlayersOfTheSameRegionHaveCreated()
+    void shouldJoinOnlyRoomsOfTheOwnRegionWhileThatHasRoom()
     {
         List.of(EU, US, US, EU).forEach((region) -> fixture.create(region, true));
 
         assertEquals(List.of("1 node=11", "2 node=12"), fixture.rows("instances", "id", "node"));
         assertEquals(List.of("1 instance=1", "2 instance=2", "3 instance=2", "4 instance=1"),
             fixture.rows("users", "id", "instance"));
+    }
+
+    @Test
+    void shouldJoinAFarRoomOnlyWhileTheOwnRegionIsFull()
+    {
+        fixture.node(12).send((it) -> it.changeCapacity(0));
+        fixture.create(US, true);
+        fixture.create(US, true);
+        assertEquals(List.of(13), fixture.nodesOfInstances());
+
+        fixture.node(12).send((it) -> it.changeCapacity(2));
+        fixture.create(US, true);
+        assertEquals(List.of(13, 12), fixture.nodesOfInstances());
+    }
+
+    @Test
+    void shouldTakeTheOrderOfTheRegionsFromANodeThatIsUp()
+    {
+        fixture.node(US).send(BatchBuilder::deregister);
+        fixture.node(12).send((it) -> it.changeCapacity(0));
+        fixture.addSessionNode(32);
+        fixture.setRegion(32, US, false, 11, 13);
+        fixture.create(32, false);
+
+        assertEquals(List.of(11), fixture.nodesOfInstances());
     }
 
     @Test

@@ -37,7 +37,7 @@ final class RegionFixture
         for (int region = EU; region <= ASIA; region++)
         {
             addGameNode(10 + region, region);
-            nodes.put(region, TestNode.session(log, region).up());
+            addSessionNode(region);
         }
         setRegion(EU, EU, false, 12, 13);
         setRegion(US, US, false, 13, 11);
@@ -48,6 +48,11 @@ final class RegionFixture
     TestNode node(final int nodeId)
     {
         return nodes.get(nodeId);
+    }
+
+    void addSessionNode(final int nodeId)
+    {
+        nodes.put(nodeId, TestNode.session(log, nodeId).up());
     }
 
     void addGameNode(final int nodeId, final int region)
