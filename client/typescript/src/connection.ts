@@ -32,7 +32,7 @@ export interface ConnectionListener {
     /** Takes only the key of a Welcome that is held back. */
     onKey(welcome: Message<'Welcome'>): void;
 
-    /** False while the player has a seat, or logs out. */
+    /** False while the player logs out. */
     mayChangeRegion(): boolean;
 
     /** The listener calls `reconnect` or `close`. */

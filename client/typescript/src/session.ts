@@ -81,7 +81,7 @@ export class Session extends Emitter<SessionEvents> {
             resumeFrame: () => login.frame(this.#eventSeq, 0),
             onMessage: message => this.#receive(message),
             onKey: welcome => login.onWelcome(welcome),
-            mayChangeRegion: () => !this.seat && !this.#logout,
+            mayChangeRegion: () => !this.#logout,
             onLoss: (code, sentence) => this.#onLoss(code, sentence)
         });
         this.connection.connect();

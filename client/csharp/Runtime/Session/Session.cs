@@ -91,7 +91,7 @@ namespace Muster
 
         internal Seat? Seat { get; private set; }
 
-        internal bool MayChangeRegion => Seat == null && _logoutUntilMs == null;
+        internal bool MayChangeRegion => _logoutUntilMs == null;
 
         /// <summary>The last event whose effect the player has.</summary>
         internal long EventSeq => Math.Max(_eventSeq, _restoredSeq);

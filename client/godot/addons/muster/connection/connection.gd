@@ -211,7 +211,7 @@ func _poll_regions() -> void:
 
 
 # A login does not wait for the list of nodes, so it may reach any region. Its Welcome stays in the queue during the
-# measurement. The player then stays, or resumes in a nearer region. A player with a seat stays.
+# measurement. The player then stays, or resumes in a nearer region. A player with a seat moves later.
 func _holds_welcome() -> bool:
 	var message := Decoder.new(socket.received[0])
 	if message.is_malformed or message.name != "Welcome":

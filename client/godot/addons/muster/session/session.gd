@@ -234,7 +234,7 @@ func _on_redirected(welcome: Dictionary) -> void:
 
 
 func _on_measured() -> void:
-	if not seat and not _logout:
+	if not _logout:
 		connection.approach_nearest()
 
 

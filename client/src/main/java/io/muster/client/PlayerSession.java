@@ -90,7 +90,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         this.listener = listener;
         connection = newConnection(this);
         move = new NodeMove(this, client, settings);
-        region = new RegionChoice(player, this, client);
+        region = new RegionChoice(this, client);
         publisher = new SessionPublisher(player, client, connection, move);
         adapter = new SessionAdapter(player, this, client);
     }

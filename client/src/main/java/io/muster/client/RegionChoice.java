@@ -24,7 +24,6 @@ final class RegionChoice
     /** After so many failed attempts a region follows all others. */
     private static final int ATTEMPTS_MAX = 2;
 
-    private final Player player;
     private final PlayerSession session;
     private final Client client;
     private final Regions regions;
@@ -39,9 +38,8 @@ final class RegionChoice
     private int senderId;
     private int seenRounds;
 
-    RegionChoice(final Player player, final PlayerSession session, final Client client)
+    RegionChoice(final PlayerSession session, final Client client)
     {
-        this.player = player;
         this.session = session;
         this.client = client;
         regions = client.regions();
@@ -97,7 +95,7 @@ final class RegionChoice
         held.clear();
     }
 
-    /** Returns true if the frame waits for the choice. A player with a seat stays where it is. */
+    /** Returns true if the frame waits for the choice. A player with a seat plays at once, and moves later. */
     boolean holds(final int templateId, final DirectBuffer frame)
     {
         if (isChosen || held.isEmpty() && templateId != WelcomeDecoder.TEMPLATE_ID)
@@ -141,7 +139,7 @@ final class RegionChoice
         else if (seenRounds != regions.endedRounds())
         {
             seenRounds = regions.endedRounds();
-            session.approach(player.instanceId() == 0 ? nearerOrNull() : null);
+            session.approach(nearerOrNull());
         }
     }
 
