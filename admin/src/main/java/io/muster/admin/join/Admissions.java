@@ -14,6 +14,7 @@ import io.muster.operations.join.JoinToken;
 import io.muster.operations.join.JoinedNodes;
 import io.muster.operations.local.FrontProcess;
 import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.NodeSpec;
 import io.muster.operations.local.NodeStatus;
 import io.muster.operations.operate.Operation;
@@ -69,6 +70,7 @@ public final class Admissions
         idOf(cluster);
         secrets.read("");
         SharedSettings.read(cluster);
+        requireRegions(cluster);
 
         final String region = body.path("region").asText();
         final int minutes = body.path("expiresMinutes").asInt(MINUTES);
@@ -105,6 +107,20 @@ public final class Admissions
 
         return new JoinGrant(
             id, issued.use(key, clock.nanoTime(), () -> numberOf(cluster, issued, from, request)), settings, files);
+    }
+
+    /** Clients choose only among named regions, and the players of a node without a region would get far rooms. */
+    private static void requireRegions(final LocalCluster cluster)
+    {
+        for (final LocalNode node : cluster.nodes())
+        {
+            if (FrontProcess.runs(node.spec().kind()) &&
+                cluster.status(node).filter((it) -> it.text("region").isEmpty()).isPresent())
+            {
+                throw ErrorCode.JOIN_REFUSED.exception(node.name() + " has no region, so its players would get games" +
+                    " on the new machine; set node.region, such as node.region = eu, and start it again");
+            }
+        }
     }
 
     /** Returns the id of the cluster's history. Refuses a cluster whose masters do not know regions yet. */
