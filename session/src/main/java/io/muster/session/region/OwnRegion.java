@@ -28,13 +28,16 @@ import java.util.function.BiConsumer;
  * <p>
  * The region is <em>cut off</em> while neither the masters nor the game nodes beside them reply. Silent masters
  * alone are an election or an outage, through which requests wait. The order of the neighbours changes when they fall
- * silent, so a command then waits for the masters also on an idle node. Players stay connected and play on, until the
- * master must have given up their seats. Then their connections close, so that they go to another region.
+ * silent, so a command then waits for the masters also on an idle node. Players with a game in the region play on,
+ * until the master must have given up their seats. All other players soon lose their connections, so that they go to
+ * another region.
  */
 public final class OwnRegion implements Feature
 {
     /** Further nodes are left out of SetRegion, so that it fits into a command. */
     private static final int NEXT_MAX = 200;
+    /** Players without a game in the region wait so long for the end of a cut. */
+    private static final long LEAVE_NS = TimeUnit.SECONDS.toNanos(4);
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final SetRegionEncoder setRegion = new SetRegionEncoder();
@@ -173,17 +176,30 @@ public final class OwnRegion implements Feature
             isReported &= replying.equals(reported);
             report();
         }
-        cutNs = isCut ? cutNs : nowNs;
-        isCut = isOn && backend.isMasterLate(nowNs) && farNodes.isHomeSilent(nowNs);
+        if (isCut != (isOn && backend.isMasterLate(nowNs) && farNodes.isHomeSilent(nowNs)))
+        {
+            isCut = !isCut;
+            System.err.println("muster: the region " + name + (isCut ?
+                " is cut off from the masters; its games play on, and other players go to the next region" :
+                " was cut off for " + TimeUnit.NANOSECONDS.toSeconds(nowNs - cutNs + FarNodes.SILENT_NS) +
+                " s, and is back"));
+            cutNs = nowNs;
+        }
     }
 
     @Override
     public void sweep(final Player player, final long nowNs)
     {
-        if (isCut && nowNs - cutNs >= keptNs - FarNodes.SILENT_NS)
+        if (isCut && nowNs - cutNs >= (playsHere(player, nowNs) ? keptNs - FarNodes.SILENT_NS : LEAVE_NS))
         {
             close.accept(player, codeFor(player));
         }
+    }
+
+    /** A connection without a user may be a client that measures the regions. It ends at its login. */
+    private boolean playsHere(final Player player, final long nowNs)
+    {
+        return player.userId() == 0 || player.seat.isTaken() && !farNodes.isSilent(player.seat.gameNodeId, nowNs);
     }
 
     private void report()

@@ -102,8 +102,9 @@ class OwnRegionTest
     }
 
     @Test
-    void shouldRefuseRequestsAndLoginsWhileCutOffAndCloseWhenTheSeatsAreGivenUp()
+    void shouldRefuseRequestsAndLoginsWhileCutOffAndCloseSeatedPlayersLast()
     {
+        final RawPlayer seated = fixture.seated(499, 70);
         final RawPlayer player = fixture.loggedIn(500);
         reply(21, 100);
         fixture.backend.isMasterLate = true;
@@ -120,10 +121,15 @@ class OwnRegionTest
         final RawPlayer newcomer = fixture.connect();
         newcomer.sendMessage(PlayerFrameEncoder.login(501, "newcomer"));
         fixture.expectClosing(newcomer, RefusalCode.REGION_CUT);
-        assertTrue(fixture.backend.commands.stream().allMatch((it) -> it.templateId() == SetRegionDecoder.TEMPLATE_ID));
+        fixture.backend.commands.forEach((it) -> assertEquals(SetRegionDecoder.TEMPLATE_ID, it.templateId()));
 
-        pass(KEPT_MS - 2_000);
+        pass(4_200);
         fixture.expectClosing(player, RefusalCode.REGION_CUT);
+        fixture.await(() -> fixture.count("users") == 1);
+
+        pass(KEPT_MS - 6_000);
+        fixture.expectMessage(seated, OutagesDecoder.TEMPLATE_ID);
+        fixture.expectClosing(seated, RefusalCode.REGION_CUT);
     }
 
     @Test

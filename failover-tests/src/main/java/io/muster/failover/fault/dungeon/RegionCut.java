@@ -82,8 +82,8 @@ public final class RegionCut implements StoreFault
     @Override
     public List<String> expectedLogLines()
     {
-        return Stream.concat(StoreFault.super.expectedLogLines().stream(), Stream.of(DungeonProject.LOG_LINES))
-            .toList();
+        return Stream.concat(StoreFault.super.expectedLogLines().stream(),
+            Stream.of(DungeonProject.LOG_LINES, "muster: the region far .*")).toList();
     }
 
     @Override
