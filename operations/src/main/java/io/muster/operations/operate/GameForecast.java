@@ -181,7 +181,7 @@ public final class GameForecast
         final String obstacle = kind.equals("drain") && !change.path("move").asBoolean() ?
             isEndedAtDeadline() ? "the drain has no --move" : null :
             isReady && !kind.equals("down") ? null :
-            lacksSnapshot ? "the game has no snapshot" : obstacleOf(game, code, others);
+            lacksSnapshot ? "the game has no snapshot" : obstacleOf(game, codeOfMove(code, status, others), others);
         if (obstacle == null)
         {
             return;
@@ -193,6 +193,15 @@ public final class GameForecast
         final String cause = obstacle + (!STOPS.contains(kind) || saves || !isSavable ? "" :
             status.isPresent() ? ", and the node saves no games" : ", and it is not known if the node saves games");
         groups.computeIfAbsent(new GameGroup(name, game, fate, cause), (it) -> new ArrayList<>()).add(idOf(instance));
+    }
+
+    /** A standby stays in its region, but a move does not. A node whose page is not known may be elsewhere. */
+    private String codeOfMove(final String code, final Optional<JsonNode> status, final List<Long> others)
+    {
+        final String region = status.map((it) -> it.path("region").asText()).orElse("");
+        return code.equals("NO_OTHER_NODE") && !region.isEmpty() &&
+            others.stream().map((id) -> pages.computeIfAbsent(id, statusOf::apply))
+            .anyMatch((page) -> page.isEmpty() || !page.get().path("region").asText().equals(region)) ? "" : code;
     }
 
     private boolean isEndedAtDeadline()

@@ -74,6 +74,18 @@ class GameForecastTest
     }
 
     @Test
+    void shouldMoveAnInstanceWithoutAStandbyToAnotherRegion()
+    {
+        standbys.add(row(2).put("phase", "alone").put("code", "NO_OTHER_NODE"));
+        own.put("region", "us");
+        other.put("region", "us");
+        assertTrue(forecast(change("restart")).get(0).endsWith("(NO_OTHER_NODE): 2"));
+
+        other.put("region", "eu");
+        assertEquals(List.of(), forecast(change("restart")));
+    }
+
+    @Test
     void shouldMoveOnlyInstancesWithAReadyStandbyWithoutADrain()
     {
         assertEquals(List.of("game-1: 2 instances of poker cannot move and will be saved, since there is no drain," +
