@@ -125,6 +125,7 @@ public final class SessionNode implements Node
             new SessionNodeList(node.nodeId, address),
             keys,
             new SessionCounters(counters, gateway.refusals()));
+        agent.features().region.logTo(SessionNode::warn);
         versions = agent.features().versions;
         versions.fetchFrom(resources.add(new PublicFileSource(
             new VersionTransfer(link.members.all(), node.status.tokenFile(), node.status.key()),

@@ -249,6 +249,12 @@ public final class PlayerSimulation implements AutoCloseable
         return metrics.phases().latency(phase);
     }
 
+    /** Returns the longest wait of an input of a phase behind which its player has sent another input. */
+    public long longestStallNs(final FaultPhase phase)
+    {
+        return metrics.phases().longestStallNs(phase);
+    }
+
     /** Starts no more games, finishes the running ones, and logs all players out. */
     public void stopPlaying()
     {

@@ -42,6 +42,7 @@ public final class PlayerSimulationThread implements AutoCloseable
     private volatile long[] controlGapsMs = {};
     private volatile long[] playGapsMs = {};
     private volatile Map<FaultPhase, InputLatency> inputLatencies = Map.of();
+    private volatile long longestStallNs;
     private volatile PlayerSimulationResult result;
     private volatile Throwable failure;
 
@@ -74,6 +75,7 @@ public final class PlayerSimulationThread implements AutoCloseable
             playGapsMs = simulation.playGapsMs();
             inputLatencies = Stream.of(FaultPhase.values())
                 .collect(Collectors.toUnmodifiableMap(Function.identity(), simulation::inputLatency));
+            longestStallNs = simulation.longestStallNs(FaultPhase.DURING);
             result = finalResult;
         }
         catch (final RuntimeException | Error ex)
@@ -175,6 +177,12 @@ public final class PlayerSimulationThread implements AutoCloseable
     public InputLatency inputLatency(final FaultPhase sentIn)
     {
         return inputLatencies.getOrDefault(sentIn, InputLatency.NONE);
+    }
+
+    /** Returns {@link PlayerSimulation#longestStallNs} of the phase DURING, once done or closed. */
+    public long longestStallNs()
+    {
+        return longestStallNs;
     }
 
     /** Stops the thread, whether the players are done or not. */

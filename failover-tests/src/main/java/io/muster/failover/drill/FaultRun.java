@@ -343,7 +343,7 @@ final class FaultRun
 
     private void checkInputWait()
     {
-        final long waitMs = TimeUnit.MICROSECONDS.toMillis(players.inputLatency(FaultPhase.DURING).maxUs());
+        final long waitMs = TimeUnit.NANOSECONDS.toMillis(players.longestStallNs());
         final long inputs = players.inputLatency(FaultPhase.DURING).inputs();
         details.put("inputWaitMaxMs", waitMs);
         progress.print("the longest wait among " + inputs + " inputs was " + waitMs + " ms");

@@ -22,6 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Reports the region of this node and its neighbours, and notices when the region is cut off.
@@ -51,6 +52,7 @@ public final class OwnRegion implements Feature
     private final SessionNodeList sessionNodes;
     private final BiConsumer<Player, RefusalCode> close;
     private final FarNodes farNodes;
+    private Consumer<String> log = (sentence) -> {};
     private boolean isOn;
     private boolean isReported;
     private boolean isBack;
@@ -84,6 +86,12 @@ public final class OwnRegion implements Feature
     {
         return player.schemaVersion >= Capability.REGIONS.level() ?
             RefusalCode.REGION_CUT : RefusalCode.MASTER_UNAVAILABLE;
+    }
+
+    /** Sets the receiver of a sentence at the beginning and the end of each cut. To be called before the start. */
+    public void logTo(final Consumer<String> newLog)
+    {
+        log = newLog;
     }
 
     public void onRules(final ClusterRules rules)
@@ -179,7 +187,7 @@ public final class OwnRegion implements Feature
         if (isCut != (isOn && backend.isMasterLate(nowNs) && farNodes.isHomeSilent(nowNs)))
         {
             isCut = !isCut;
-            System.err.println("muster: the region " + name + (isCut ?
+            log.accept("the region " + name + (isCut ?
                 " is cut off from the masters; its games play on, and other players go to the next region" :
                 " was cut off for " + TimeUnit.NANOSECONDS.toSeconds(nowNs - cutNs + FarNodes.SILENT_NS) +
                 " s, and is back"));

@@ -6,10 +6,9 @@ package io.muster.client.simulation.phase;
  * @param inputs number of acknowledged inputs.
  * @param p50Us  median, in microseconds.
  * @param p99Us  99th percentile, in microseconds.
- * @param maxUs  the longest of an input that a further input has followed, in microseconds.
  */
-public record InputLatency(long inputs, long p50Us, long p99Us, long maxUs)
+public record InputLatency(long inputs, long p50Us, long p99Us)
 {
     /** The value for a run that was not measured. */
-    public static final InputLatency NONE = new InputLatency(0, 0, 0, 0);
+    public static final InputLatency NONE = new InputLatency(0, 0, 0);
 }

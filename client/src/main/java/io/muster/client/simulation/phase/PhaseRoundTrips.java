@@ -62,7 +62,12 @@ public final class PhaseRoundTrips
         return new InputLatency(
             histogram.getTotalCount(),
             TimeUnit.NANOSECONDS.toMicros(histogram.getValueAtPercentile(50)),
-            TimeUnit.NANOSECONDS.toMicros(histogram.getValueAtPercentile(99)),
-            TimeUnit.NANOSECONDS.toMicros(stallsNs[of.ordinal()]));
+            TimeUnit.NANOSECONDS.toMicros(histogram.getValueAtPercentile(99)));
+    }
+
+    /** Returns the longest wait of {@link #onStall} in a phase. */
+    public long longestStallNs(final FaultPhase of)
+    {
+        return stallsNs[of.ordinal()];
     }
 }
