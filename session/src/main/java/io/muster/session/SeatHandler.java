@@ -6,6 +6,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.SeatFlushedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatRefusedDecoder;
 import io.muster.codecs.SeatStateDecoder;
 import io.muster.codecs.SeatsMovedDecoder;
@@ -248,6 +249,7 @@ final class SeatHandler implements Feature
         final Seat seat = player.seat;
         seat.closedInstanceId = event.instanceId();
         seat.closedCode = Causes.codeOf(event.reason());
+        seat.wasTransferred = event.reason() == SeatReason.TRANSFERRED;
         if (event.eventSeq() > seat.eventSeq)
         {
             seat.eventSeq = event.eventSeq();

@@ -37,6 +37,8 @@ public final class Seat
     /** The previous instance, and the code for inputs that the player still sends to it. */
     public long closedInstanceId;
     public RefusalCode closedCode = RefusalCode.NOT_SEATED;
+    /** True if the previous seat has ended by a transfer, so that another seat follows. */
+    public boolean wasTransferred;
 
     /** The outages that the game node has reported last, and the end of that report. */
     public int storeOutages;
@@ -71,6 +73,7 @@ public final class Seat
         storeOutages = 0;
         toldOutages = 0;
         closedInstanceId = 0;
+        wasTransferred = false;
         closedCode = RefusalCode.NOT_SEATED;
     }
 

@@ -15,6 +15,7 @@ import io.muster.session.backend.Backend;
 import io.muster.session.backend.CommandPublisher;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
+import io.muster.session.player.Seat;
 import io.muster.session.player.SessionNodeList;
 import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.NanoClock;
@@ -204,10 +205,15 @@ public final class OwnRegion implements Feature
         }
     }
 
-    /** A connection without a user may be a client that measures the regions. It ends at its login. */
+    /**
+     * A player between two seats would find both of them behind the cut. A connection without a user may be a client
+     * that measures the regions, and ends at its login.
+     */
     private boolean playsHere(final Player player, final long nowNs)
     {
-        return player.userId() == 0 || player.seat.isTaken() && !farNodes.isSilent(player.seat.gameNodeId, nowNs);
+        final Seat seat = player.seat;
+        return player.userId() == 0 ||
+            (seat.isTaken() || seat.wasTransferred) && !farNodes.isSilent(seat.gameNodeId, nowNs);
     }
 
     private void report()

@@ -10,6 +10,7 @@ import io.muster.codecs.NodeSuspendedEncoder;
 import io.muster.codecs.OutagesDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegionProbedEncoder;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.SessionNodesDecoder;
 import io.muster.codecs.SetRegionDecoder;
 import io.muster.codecs.UserRequestDecoder;
@@ -39,7 +40,7 @@ class OwnRegionTest
 {
     private static final long KEPT_MS = 9_000;
 
-    private final SessionFixture fixture = new SessionFixture("node.region", "eu");
+    private final SessionFixture fixture = new SessionFixture("node.region", "eu", "session.heartbeat", "60s");
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private int homeToMastersMs;
 
@@ -130,6 +131,20 @@ class OwnRegionTest
         pass(KEPT_MS - 6_000);
         fixture.expectMessage(seated, OutagesDecoder.TEMPLATE_ID);
         fixture.expectClosing(seated, RefusalCode.REGION_CUT);
+    }
+
+    @Test
+    void shouldKeepAPlayerBetweenTwoSeatsWhileCutOff()
+    {
+        fixture.seated(499, 70);
+        fixture.master.unseated(499, 0, 2, 70, SeatReason.TRANSFERRED);
+        reply(21, 100);
+        fixture.backend.isMasterLate = true;
+
+        pass(KEPT_MS - 1_000);
+        assertEquals(1, fixture.count("users"));
+        pass(2_000);
+        assertEquals(0, fixture.count("users"));
     }
 
     @Test
