@@ -148,16 +148,16 @@ public final class Suspensions implements Feature
     /** Handles a node whose lease is valid. */
     public void resume(final Node node)
     {
-        if (node.isSuspended() && !node.isSuspected() && node.kind() == NodeKind.GAME)
+        if (node.kind() == NodeKind.GAME)
         {
-            publish(node, false);
+            onBack(node);
         }
     }
 
-    /** Handles a session node that has learnt of its suspension, and whose earlier commands are all applied. */
+    /** Ends a suspension. A session node is back only when all its commands from that time are applied. */
     public void onBack(final Node node)
     {
-        if (node.isSuspended() && node.kind() == NodeKind.SESSION)
+        if (node.isSuspended() && !node.isSuspected())
         {
             publish(node, false);
         }
