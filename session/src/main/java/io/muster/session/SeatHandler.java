@@ -6,7 +6,6 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.SeatFlushedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
-import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatRefusedDecoder;
 import io.muster.codecs.SeatStateDecoder;
 import io.muster.codecs.SeatsMovedDecoder;
@@ -248,8 +247,7 @@ final class SeatHandler implements Feature
         }
         final Seat seat = player.seat;
         seat.closedInstanceId = event.instanceId();
-        seat.closedCode = Causes.codeOf(event.reason());
-        seat.wasTransferred = event.reason() == SeatReason.TRANSFERRED;
+        seat.closedReason = event.reason();
         if (event.eventSeq() > seat.eventSeq)
         {
             seat.eventSeq = event.eventSeq();
@@ -352,6 +350,6 @@ final class SeatHandler implements Feature
         {
             return RefusalCode.NONE;
         }
-        return seat.closedInstanceId == instanceId ? seat.closedCode : RefusalCode.NOT_SEATED;
+        return seat.closedInstanceId == instanceId ? Causes.codeOf(seat.closedReason) : RefusalCode.NOT_SEATED;
     }
 }

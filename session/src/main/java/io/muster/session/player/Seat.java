@@ -1,6 +1,5 @@
 package io.muster.session.player;
 
-import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 
 /** The seat of a user, and the state of the connection to its game node. */
@@ -34,11 +33,9 @@ public final class Seat
     public SeatReason flushReason = SeatReason.LEFT;
     public long flushRetryNs;
     public long flushDeadlineNs;
-    /** The previous instance, and the code for inputs that the player still sends to it. */
+    /** The previous instance, and why the seat in it has ended. */
     public long closedInstanceId;
-    public RefusalCode closedCode = RefusalCode.NOT_SEATED;
-    /** True if the previous seat has ended by a transfer, so that another seat follows. */
-    public boolean wasTransferred;
+    public SeatReason closedReason = SeatReason.LEFT;
 
     /** The outages that the game node has reported last, and the end of that report. */
     public int storeOutages;
@@ -73,8 +70,7 @@ public final class Seat
         storeOutages = 0;
         toldOutages = 0;
         closedInstanceId = 0;
-        wasTransferred = false;
-        closedCode = RefusalCode.NOT_SEATED;
+        closedReason = SeatReason.LEFT;
     }
 
     /** The states of the barrier between the last inputs and outputs of a seat and its closing. */

@@ -8,6 +8,7 @@ import io.muster.codecs.NodeLocatedDecoder;
 import io.muster.codecs.NodeSuspendedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegionProbedDecoder;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.SetRegionEncoder;
 import io.muster.node.link.ClusterRules;
 import io.muster.node.link.MasterLink;
@@ -212,8 +213,8 @@ public final class OwnRegion implements Feature
     private boolean playsHere(final Player player, final long nowNs)
     {
         final Seat seat = player.seat;
-        return player.userId() == 0 ||
-            (seat.isTaken() || seat.wasTransferred) && !farNodes.isSilent(seat.gameNodeId, nowNs);
+        final boolean hasGame = seat.isTaken() || seat.closedReason == SeatReason.TRANSFERRED;
+        return player.userId() == 0 || hasGame && !farNodes.isSilent(seat.gameNodeId, nowNs);
     }
 
     private void report()
