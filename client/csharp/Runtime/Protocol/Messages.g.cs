@@ -450,6 +450,8 @@ namespace Muster.Protocol
         EmailNone = 514,
         Overloaded = 520,
         RegionCut = 530,
+        ReceiptInvalid = 540,
+        ReceiptUnchecked = 541,
     }
 
     public enum ResetStep
@@ -5924,6 +5926,8 @@ namespace Muster.Protocol
             RefusalCode.EmailNone => "The account has no e-mail address to which mail can be sent",
             RefusalCode.Overloaded => "The server is at its limit; retry in five seconds",
             RefusalCode.RegionCut => "This region is cut off from the rest of the cluster; retry later, or log in at another region",
+            RefusalCode.ReceiptInvalid => "The store has no such purchase for this app and account, or has refunded it",
+            RefusalCode.ReceiptUnchecked => "The store cannot confirm the purchase now; keep the receipt and redeem it later",
             _ => code.ToString(),
         };
     }

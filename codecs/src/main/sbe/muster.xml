@@ -502,6 +502,9 @@
             <validValue name="TICKET" description="The check of a ticket">10</validValue>
             <validValue name="NAME" description="The check of a name">11</validValue>
             <validValue name="CHAT" description="The check of a chat message">12</validValue>
+            <validValue name="ASKED" sinceVersion="7" description="A call asks a shared owner">13</validValue>
+            <validValue name="PURCHASED" sinceVersion="7" description="A verified purchase">14</validValue>
+            <validValue name="REFUNDED" sinceVersion="7" description="A store has returned the money of a purchase">15</validValue>
         </enum>
         <enum name="EffectKind" encodingType="uint8" description="Something that a call of a service has read or wants done. Each kind names its fields">
             <validValue name="WANT" description="The call must run again with the document of collection and name; with the whole collection if the name is empty. Without a collection it wants a balance, or all">1</validValue>
@@ -520,8 +523,16 @@
             <validValue name="EVENT" description="Records the event of name, with the JSON in contents">14</validValue>
             <validValue name="SCHEDULE" description="Sets the timer of name to the time in amount. Contents are a type, a space and JSON">15</validValue>
             <validValue name="CANCEL" description="Removes the timer of name">16</validValue>
-            <validValue name="SEND" description="Sets a timer of account that is due at once, with contents as for SCHEDULE">17</validValue>
+            <validValue name="SEND" description="Sets a timer of account, or of the shared owner with the key in name, that is due at once, with contents as for SCHEDULE">17</validValue>
             <validValue name="CREATE" sinceVersion="7" description="Creates an instance of the game in name for the caller, or with the amount 1 for its party. Contents have spaces between them: the type of the send for a failure, the JSON of the attributes, the parameters in Base64, and the JSON of that send">18</validValue>
+            <validValue name="ASK" sinceVersion="7" description="Asks the shared owner with the key in name, with contents as for SCHEDULE">19</validValue>
+            <validValue name="PAY" sinceVersion="7" description="Adds amount of name to the goods of a question or an answer">20</validValue>
+            <validValue name="GIVE" sinceVersion="7" description="Moves the document of collection, name and contents to account; with the account 0 to the goods of a question or an answer">21</validValue>
+            <validValue name="RECEIVE" sinceVersion="7" description="Takes amount of name from the goods of a question. With a collection it names a PUT of those goods">22</validValue>
+            <validValue name="LIST" sinceVersion="7" description="Has the index follow the main document of collection. Contents are the JSON of the names of its listed fields">23</validValue>
+            <validValue name="VISIT" sinceVersion="7" description="Sends contents as for SCHEDULE to all accounts">24</validValue>
+            <validValue name="REQUEST" sinceVersion="7" description="Sends a request to the host in name. Contents are a type, a space and the JSON of the request">25</validValue>
+            <validValue name="REDEEM" sinceVersion="7" description="Claims the purchase with the JSON in contents, and passes it to its hook">26</validValue>
         </enum>
         <composite name="argumentsString" description="The arguments of a player's call: at most 4,096 bytes of JSON">
             <type name="length" primitiveType="uint16" maxValue="4096"/>
@@ -934,6 +945,8 @@
             <validValue name="EMAIL_NONE" sinceVersion="6" description="The account has no e-mail address to which mail can be sent">514<?client class="final"?></validValue>
             <validValue name="OVERLOADED" sinceVersion="6" description="The server is at its limit; retry in five seconds">520<?client class="final" marks="overload"?></validValue>
             <validValue name="REGION_CUT" sinceVersion="7" description="This region is cut off from the rest of the cluster; retry later, or log in at another region">530<?client class="temporary"?></validValue>
+            <validValue name="RECEIPT_INVALID" sinceVersion="7" description="The store has no such purchase for this app and account, or has refunded it">540<?client class="final"?></validValue>
+            <validValue name="RECEIPT_UNCHECKED" sinceVersion="7" description="The store cannot confirm the purchase now; keep the receipt and redeem it later">541<?client class="final"?></validValue>
         </enum>
         <enum name="VersionState" encodingType="uint8" description="The place of a version of the games in its life">
             <validValue name="JAR" description="A jar of game.jars, which was never deployed">0</validValue>

@@ -67,6 +67,9 @@ public enum Capability
     /** Instances that start in the region of their players, and regions that keep their users while cut off. */
     REGIONS(7),
 
+    /** Shared owners, documents in escrow, visits of all accounts, requests by HTTP, and purchases. */
+    SHARED_OWNERS(7),
+
     /** Checks that keep deleted and invented accounts out of guilds and leaderboards. */
     CHECKED_ACCOUNTS(7);
 

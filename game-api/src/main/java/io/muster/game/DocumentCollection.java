@@ -25,10 +25,11 @@ public record DocumentCollection(String name, int bytesMax, boolean isPublic, bo
         return new DocumentCollection(name, bytesMax, false, false);
     }
 
-    /** Declares the collection of a {@link Saved} record in the same way. */
+    /** Declares the collection of a {@link Saved} record in the same way, unless the record is public. */
     public static DocumentCollection of(final Class<?> record)
     {
-        return of(Account.RECORDS.collectionOf(record), BYTES_MAX);
+        final String name = Account.RECORDS.collectionOf(record);
+        return new DocumentCollection(name, BYTES_MAX, record.getAnnotation(Saved.class).isPublic(), false);
     }
 
     /** Returns this collection with documents that every player may read, such as profiles. */

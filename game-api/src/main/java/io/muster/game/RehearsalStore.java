@@ -7,6 +7,7 @@ import io.muster.game.limit.CallRules;
 import io.muster.game.runner.DocumentChanges;
 import io.muster.game.runner.GameTrade;
 import io.muster.game.runner.GameWrite;
+import io.muster.game.shared.SharedOwner;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +40,8 @@ public final class RehearsalStore
 
     /** Grants that nobody could refuse any more, and that their accounts cannot take yet. */
     private final List<Map.Entry<Long, Change>> debts = new ArrayList<>();
+    /** The keys of shared owners, whose ids follow those of accounts. */
+    private final List<String> sharedKeys = new ArrayList<>();
     private long lastVersion;
 
     /** Creates a store whose accounts are empty. */
@@ -50,6 +53,32 @@ public final class RehearsalStore
     public Account account(final long accountId)
     {
         return accounts.getOrDefault(accountId, new Account(accountId));
+    }
+
+    /** Returns the present balances and documents of a shared owner. Their id means nothing. */
+    public Account owner(final SharedOwner owner)
+    {
+        return account(idOf(owner.toString()));
+    }
+
+    long idOf(final String sharedKey)
+    {
+        if (!sharedKeys.contains(sharedKey))
+        {
+            sharedKeys.add(sharedKey);
+        }
+        return Change.AMOUNT_MAX + 1 + sharedKeys.indexOf(sharedKey);
+    }
+
+    String keyOf(final long sharedId)
+    {
+        return sharedKeys.get((int)(sharedId - Change.AMOUNT_MAX - 1));
+    }
+
+    /** Returns the accounts that a write, a preset or a call has met. */
+    List<Long> accountIds()
+    {
+        return accounts.keySet().stream().filter((it) -> it > 0 && it <= Change.AMOUNT_MAX).sorted().toList();
     }
 
     /** Returns the stored changes of an account's balances, the oldest first. */
@@ -272,6 +301,7 @@ public final class RehearsalStore
         ledgers.forEach((id, entries) -> copy.ledgers.put(id, new ArrayList<>(entries)));
         copy.holders.putAll(holders);
         copy.debts.addAll(debts);
+        copy.sharedKeys.addAll(sharedKeys);
         copy.lastVersion = lastVersion;
         return copy;
     }

@@ -2,21 +2,32 @@ package io.muster.game;
 
 import io.muster.game.limit.AccountLimits;
 import io.muster.game.limit.CallRules;
+import io.muster.game.purchase.Purchase;
 import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.CallEffect.Verb;
 import io.muster.game.runner.CallResult;
 import io.muster.game.runner.InstanceEffects;
+import io.muster.game.runner.Json;
+import io.muster.game.runner.JsonValues;
+import io.muster.game.service.Hook;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Applies the effects of rehearsed calls, all or none, with the rules of a world node. */
 final class RehearsedEffects
@@ -24,8 +35,13 @@ final class RehearsedEffects
     private static final String REASON = "rehearsal";
 
     final RehearsalStore store;
+    final RehearsedFacts facts;
+    /** The requests without a response, the oldest first. */
+    final Queue<Due> requests = new ArrayDeque<>();
 
     private final Set<String> keys = new HashSet<>();
+    /** The buyers by the proofs of their purchases; 0 after a refund. */
+    private final Map<String, Long> buyers = new HashMap<>();
     private final List<Due> waiting = new ArrayList<>();
     private final List<Due> delivered = new ArrayList<>();
     private final LongSupplier clockMs;
@@ -39,6 +55,7 @@ final class RehearsedEffects
     {
         this.store = store;
         this.clockMs = clockMs;
+        facts = new RehearsedFacts(store, this::refund);
     }
 
     /**
@@ -60,9 +77,14 @@ final class RehearsedEffects
             {
                 return "OFFER_UNKNOWN";
             }
-            if (it.kind() == Verb.CLAIM && keys.contains(it.text()))
+            if (it.kind() == Verb.CLAIM && keys.contains(it.text()) ||
+                it.kind() == Verb.REDEEM && buyers.containsKey(proofOf(it)))
             {
                 return "KEY_CLAIMED";
+            }
+            if (hasCaller && (it.kind() == Verb.ASK || it.kind() == Verb.SEND) && !facts.exists(it.name()))
+            {
+                return "RECEIVER_UNKNOWN";
             }
             changes.addAll(changesOf(it, offer));
         }
@@ -109,6 +131,10 @@ final class RehearsedEffects
     /** Answers a question of a call as a world node does. */
     String fact(final long accountId, final String question)
     {
+        if (!question.startsWith("offer ") && !question.startsWith("obstacle "))
+        {
+            return facts.answer(accountId, question);
+        }
         return waiting.stream().filter((it) -> it.effect.kind() == Verb.OFFER &&
             question.equals("offer " + it.accountId + " " + it.effect.name()) &&
             (it.accountId == accountId || mayAccept(accountId, it)))
@@ -136,9 +162,10 @@ final class RehearsedEffects
         {
             case PUT -> List.of(
                 Change.store(it.collection(), it.name(), new UnsafeBuffer(it.contents()), 0, it.contents().length));
-            case DELETE -> List.of(Change.delete(it.collection(), it.name()));
+            case DELETE, GIVE -> List.of(Change.delete(it.collection(), it.name()));
             case ADD -> List.of(add(it.name(), it.amount()));
-            case TRANSFER -> List.of(add(it.name(), -it.amount()));
+            case RECEIVE -> it.collection().isEmpty() ? List.of(add(it.name(), it.amount())) : List.of();
+            case TRANSFER, PAY -> List.of(add(it.name(), -it.amount()));
             case OFFER -> side(it, "given", -1);
             case WITHDRAW -> side(offer.effect, "given", 1);
             case ACCEPT ->
@@ -169,9 +196,18 @@ final class RehearsedEffects
         }
         switch (it.kind())
         {
-            case TRANSFER -> store.pay(it.account(), List.of(add(it.name(), it.amount())));
+            case TRANSFER -> hand(it.account(), it);
+            case GIVE -> Optional.of(it.account()).filter((id) -> id != 0).ifPresent((id) -> hand(id, it));
             case OFFER, SCHEDULE -> waiting.add(new Due(accountId, it.amount(), it));
-            case SEND -> waiting.add(new Due(it.account(), 0, it));
+            case SEND -> waiting.add(new Due(it.name().isEmpty() ? it.account() : store.idOf(it.name()), 0, it));
+            case VISIT -> store.accountIds().forEach((id) -> waiting.add(new Due(id, 0, it)));
+            case LIST -> facts.list(accountId, it);
+            case REQUEST -> requests.add(new Due(accountId, 0, it));
+            case REDEEM ->
+            {
+                buyers.put(proofOf(it), accountId);
+                hook(accountId, Hook.PURCHASED, it.text());
+            }
             case WITHDRAW -> waiting.remove(offerOf(accountId, it));
             case ACCEPT ->
             {
@@ -182,6 +218,49 @@ final class RehearsedEffects
             case NOTIFY -> delivered.add(new Due(it.account(), 0, it));
             default -> delivered.add(new Due(accountId, 0, it));
         }
+    }
+
+    /** Gives an account the assets or the document of an effect, now or when it can take them. */
+    void hand(final long accountId, final CallEffect it)
+    {
+        if (it.kind() == Verb.GIVE)
+        {
+            waiting.add(new Due(accountId, 0, it));
+        }
+        else
+        {
+            store.pay(accountId, List.of(add(it.name(), it.amount())));
+        }
+    }
+
+    /** Stores a document that has waited. Returns NONE, or the code of the refusal. */
+    String unpack(final Due gift)
+    {
+        final CallEffect it = gift.effect;
+        final String name = CallRules.freeNameOf(
+            it.name(), (tried) -> store.account(gift.accountId).document(it.collection(), tried) != null);
+        return store.commit(gift.accountId,
+            changesOf(new CallEffect(Verb.PUT, it.collection(), name, 0, 0, it.contents()), null));
+    }
+
+    private static String proofOf(final CallEffect redeem)
+    {
+        return JsonValues.read(redeem.text(), Purchase.class).id();
+    }
+
+    private void refund(final String proof)
+    {
+        if (buyers.getOrDefault(proof, 0L) != 0)
+        {
+            hook(buyers.put(proof, 0L), Hook.REFUNDED, Json.print(RehearsedFacts.purchaseOf(proof)));
+        }
+    }
+
+    /** Adds the hook of a purchase, as an effect REDEEM with the hook as its name. */
+    private void hook(final long accountId, final Hook hook, final String purchase)
+    {
+        waiting.add(
+            new Due(accountId, 0, new CallEffect(Verb.REDEEM, "", hook.name(), 0, 0, purchase.getBytes(UTF_8))));
     }
 
     /** Removes and returns the first timer or offer that is due at a time and has not been tried, or returns null. */

@@ -32,4 +32,7 @@ public @interface Saved
      * by one version at a time. A field is a Boolean, Long, Double, String, List or Map.
      */
     int version() default 1;
+
+    /** True if the calls of other accounts may read the documents. If a game saves the record, all players may too. */
+    boolean isPublic() default false;
 }

@@ -9,10 +9,13 @@ import io.muster.game.runner.InstanceEffects;
 import io.muster.game.runner.Json;
 import io.muster.game.runner.JsonValues;
 import io.muster.game.runner.RunningCall;
+import io.muster.game.runner.ServiceMethod;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.service.Call;
 import io.muster.game.service.CallRefusal;
 import io.muster.game.service.Hook;
+import io.muster.game.shared.Answer;
+import io.muster.game.web.WebResponse;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -21,10 +24,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Runs services in a test, without a cluster. Every account exists, and the clock moves only when the test moves it.
@@ -48,6 +54,8 @@ public final class ServiceRehearsal
 
     private long nowMs = START_MS;
     private long calls;
+    /** The method that has answered the last question. */
+    private ServiceMethod asked;
 
     /** Creates a rehearsal of some classes with {@link io.muster.game.service.Service}, whose accounts are empty. */
     public ServiceRehearsal(final Class<?>... services)
@@ -85,16 +93,21 @@ public final class ServiceRehearsal
         final List<T> result = new ArrayList<>();
         complete(accountId, () ->
         {
-            final RunningCall call = new RunningCall(inputOf(accountId, "", "", ""), false);
-            final CallResult ran = call.run(() ->
-            {
-                result.add(method.apply(call));
-                return jsonOf(result.get(0));
-            });
+            final CallResult ran = runOf(accountId, method, result);
             // A test without the edition may leave out the service of a timer that never fires.
             return Editions.of(project) > 0 ? services.checkTimers(ran) : ran;
         });
         return result.get(0);
+    }
+
+    private <T> CallResult runOf(final long accountId, final Function<Call, T> method, final List<T> result)
+    {
+        final RunningCall call = new RunningCall(inputOf(accountId, "", "", ""), false);
+        return call.run(() ->
+        {
+            result.add(method.apply(call));
+            return jsonOf(result.get(0));
+        });
     }
 
     /** A test may also return what no method can, such as a document or null. That has no length to check. */
@@ -126,13 +139,82 @@ public final class ServiceRehearsal
     {
         require(create(accountId));
         final CallResult result = run.get();
-        if (result.code().equals(CallResult.DECLINED))
+        try
         {
-            throw new CallRefusal(result.text());
+            require(result, apply(accountId, result, true));
+            return result.effects().stream().filter((it) -> it.kind() == CallEffect.Verb.ASK).findFirst()
+                .map((it) -> answer(accountId, it, RehearsedGoods.of(result))).orElse(result.text());
         }
-        require(apply(accountId, result, true));
+        finally
+        {
+            // A refusal may leave a refund too.
+            advance(Duration.ZERO);
+        }
+    }
+
+    private String answer(final long accountId, final CallEffect ask, final RehearsedGoods goods)
+    {
+        final String[] recordAndValue = ask.text().split(" ", 2);
+        final long owner = store().idOf(ask.name());
+        asked = services.find(Hook.ASKED.name(), recordAndValue[0]);
+        final CallResult answer = services.run(inputOf(owner, Hook.ASKED.name(), recordAndValue[0], recordAndValue[1],
+            Map.of("question", goods.toFact(accountId))));
+        String code = "";
+        try
+        {
+            code = apply(owner, answer, false);
+        }
+        finally
+        {
+            (code.equals(CallResult.NONE) ? RehearsedGoods.of(answer) : goods).handTo(accountId, effects);
+        }
+        require(answer, code);
+        return answer.text();
+    }
+
+    /** Makes a call that asks a shared owner, and returns the result of the answer. */
+    @SuppressWarnings("unchecked")
+    public <R> R ask(final long accountId, final Function<Call, Answer<R>> method)
+    {
+        final String json =
+            complete(accountId, () -> services.checkTimers(runOf(accountId, method, new ArrayList<>())));
+        return (R)asked.valueOf(json);
+    }
+
+    /** Returns the names, friends, guilds, parties and ranks, to preset them. */
+    public RehearsedPeople people()
+    {
+        return effects.facts.people;
+    }
+
+    /** Returns the requests without a response, the oldest first: {@code POST crm/wins?season=7 {"count":3}}. */
+    public List<String> requests()
+    {
+        return effects.requests.stream().map(RehearsedEffects.Due::effect).map((it) ->
+        {
+            final Map<?, ?> sent = requestOf(it);
+            return (sent.get("method") + " " + it.name() + sent.get("target") + " " + sent.get("body")).strip();
+        }).toList();
+    }
+
+    private static Map<?, ?> requestOf(final CallEffect request)
+    {
+        return (Map<?, ?>)Json.parse("", request.text().split(" ", 2)[1]);
+    }
+
+    /**
+     * Ends the oldest of the {@link #requests}, and runs the method for its record.
+     *
+     * @throws java.util.NoSuchElementException if no request waits.
+     */
+    public void respond(final WebResponse response)
+    {
+        final RehearsedEffects.Due request = effects.requests.remove();
+        final String text = request.effect().text().split(" ")[0] + " " + requestOf(request.effect()).get("value") +
+            "\n" + Json.print(JsonValues.treeOf(response));
+        effects.keep(new RehearsedEffects.Due(
+            request.accountId(), 0, new CallEffect(CallEffect.Verb.SEND, "", "", 0, 0, text.getBytes(UTF_8))));
         advance(Duration.ZERO);
-        return result.text();
     }
 
     /** Makes a call without a result. */
@@ -206,7 +288,7 @@ public final class ServiceRehearsal
     private String create(final long accountId)
     {
         final String hook = Hook.ACCOUNT_CREATED.name();
-        if (accountId != 0 && !created.contains(accountId))
+        if (accountId != 0 && accountId <= Change.AMOUNT_MAX && !created.contains(accountId))
         {
             final String code = apply(accountId, services.run(inputOf(accountId, hook, "", "null")), false);
             if (services.find(hook, "") != null && CallRules.holdsUpCalls(code))
@@ -214,6 +296,7 @@ public final class ServiceRehearsal
                 return code;
             }
             created.add(accountId);
+            store().commit(accountId, List.of());
         }
         return CallResult.NONE;
     }
@@ -221,21 +304,47 @@ public final class ServiceRehearsal
     /** As in a cluster, nobody receives the refusal of a timer. */
     private String fire(final RehearsedEffects.Due timer)
     {
-        final String[] recordAndValue = timer.effect().text().split(" ", 2);
+        final CallEffect effect = timer.effect();
+        if (effect.kind() == CallEffect.Verb.GIVE || effect.kind() == CallEffect.Verb.REDEEM)
+        {
+            return effect.kind() == CallEffect.Verb.GIVE ? effects.unpack(timer) : fireHook(timer.accountId(), effect);
+        }
+        final String[] recordAndValue = effect.text().split(" ", 2);
+        final String[] valueAndResponse = recordAndValue[1].split("\n", 2);
         if (services.find(Hook.TIMER.name(), recordAndValue[0]) == null)
         {
             throw new IllegalStateException("no method has @On(Hook.TIMER) for the record " + recordAndValue[0]);
         }
-        return apply(timer.accountId(),
-            services.run(inputOf(timer.accountId(), Hook.TIMER.name(), recordAndValue[0], recordAndValue[1])), false);
+        return apply(timer.accountId(), services.run(inputOf(timer.accountId(), Hook.TIMER.name(), recordAndValue[0],
+            valueAndResponse[0], valueAndResponse.length == 1 ? Map.of() : Map.of("response", valueAndResponse[1]))),
+            false);
+    }
+
+    /** In a cluster, a refused hook of a purchase is failed work. */
+    private String fireHook(final long accountId, final CallEffect hook)
+    {
+        final String code = services.find(hook.name(), "") == null ? CallResult.NONE :
+            apply(accountId, services.run(inputOf(accountId, hook.name(), "", hook.text())), false);
+        if (!code.equals(CallResult.NONE) && !CallRules.mayPass(code))
+        {
+            throw new IllegalStateException("the hook " + hook.name() + " is refused with " + code);
+        }
+        return code;
     }
 
     private CallInput inputOf(final long accountId, final String trigger, final String name, final String value)
     {
+        return inputOf(accountId, trigger, name, value, Map.of());
+    }
+
+    private CallInput inputOf(
+        final long accountId, final String trigger, final String name, final String value,
+        final Map<String, String> facts)
+    {
         final UnsafeBuffer key = new UnsafeBuffer(new byte[GameRandom.KEY_BYTES]);
         key.putLong(0, keys.nextLong(), ByteOrder.LITTLE_ENDIAN);
         return new CallInput(++calls, trigger, name, value, nowMs, key, store().account(accountId), null, null,
-            (question) -> effects.fact(accountId, question), Call.RESULT_BYTES_MAX);
+            (it) -> facts.containsKey(it) ? facts.get(it) : effects.fact(accountId, it), Call.RESULT_BYTES_MAX);
     }
 
     private String apply(final long accountId, final CallResult result, final boolean hasCaller)
@@ -243,6 +352,11 @@ public final class ServiceRehearsal
         rethrow(result.failure());
         return result.code().equals(CallResult.NONE) ?
             effects.apply(accountId, result.effects(), hasCaller) : result.code();
+    }
+
+    private static void require(final CallResult result, final String code)
+    {
+        require(code.equals(CallResult.DECLINED) ? result.text() : code);
     }
 
     private static void require(final String code)

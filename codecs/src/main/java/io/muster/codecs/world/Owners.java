@@ -2,6 +2,12 @@ package io.muster.codecs.world;
 
 import io.muster.codecs.match.TextHash;
 
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 /**
  * The ids of owners in the store that are no accounts. The id of an account is below 2^53, and the highest byte keeps
  * all other kinds apart. Stored data depends on these rules, so they never change.
@@ -16,6 +22,8 @@ public final class Owners
     private static final long GUILD = 1;
     private static final long BOARD = 2;
     private static final long SERVICE = 3;
+    private static final long SHARED = 4;
+    private static final String GUILD_KEY = "guild/";
 
     private Owners()
     {
@@ -48,6 +56,26 @@ public final class Owners
     public static long ofService(final String name)
     {
         return of(SERVICE, TextHash.of(name));
+    }
+
+    /** Returns a shared owner of services. A player may choose its key, so nobody must be able to find a collision. */
+    public static long ofShared(final String key)
+    {
+        try
+        {
+            return key.startsWith(GUILD_KEY) ? ofGuild(Long.parseLong(key.substring(GUILD_KEY.length()))) :
+                of(SHARED, ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(key.getBytes(UTF_8))).getLong());
+        }
+        catch (final NoSuchAlgorithmException ex)
+        {
+            throw new IllegalStateException(ex);
+        }
+    }
+
+    /** True for a guild, and for any other owner of {@link #ofShared}. */
+    public static boolean isShared(final long owner)
+    {
+        return owner >>> KIND_SHIFT == SHARED || owner >>> KIND_SHIFT == GUILD;
     }
 
     static long of(final long kind, final long key)

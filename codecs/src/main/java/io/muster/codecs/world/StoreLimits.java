@@ -53,6 +53,9 @@ public final class StoreLimits
     /** The list of an account with the notices from services. */
     public static final String NOTICES = "notices";
 
+    /** The list of an account with its purchases in app stores. */
+    public static final String PURCHASES = "purchases";
+
     /** The version in the result of a repeated write whose first result a later write has replaced. */
     public static final long VERSION_FORGOTTEN = -1;
 

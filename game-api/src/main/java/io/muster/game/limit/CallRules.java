@@ -1,14 +1,21 @@
 package io.muster.game.limit;
 
+import io.muster.codecs.world.StoreLimits;
+
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** The rules for refused work, offers and held collections. A code is the name of a refusal, or NONE. */
 public final class CallRules
 {
     private static final Set<String> AWAY = Set.of("STORE_AWAY", "SERVICES_AWAY", "RATE_LIMITED");
-    private static final Set<String> OBSTACLES = Set.of("STORE_REJECTED", "DOCUMENT_IN_PLAY", "OWNER_FULL");
+    private static final Set<String> OBSTACLES =
+        Set.of("STORE_REJECTED", "DOCUMENT_IN_PLAY", "OWNER_FULL", "RECEIPT_UNCHECKED");
     private static final Set<String> FAILURES = Set.of("CALL_FAILED", "METHOD_UNKNOWN", "DOCUMENT_UNREADABLE");
     private static final Set<String> MISFITS =
         Set.of("ARGUMENTS_INVALID", "WRITE_MALFORMED", "PAYLOAD_TOO_LARGE", "DOCUMENT_TOO_LARGE", "ACCOUNT_REQUIRED");
@@ -57,5 +64,45 @@ public final class CallRules
     public static boolean changesLoaded(final Stream<String> changed, final Stream<String> loaded)
     {
         return changed.anyMatch(loaded.collect(Collectors.toSet())::contains);
+    }
+
+    /** Returns the name under which a document arrives at an owner. */
+    public static String freeNameOf(final String name, final Predicate<String> isTaken)
+    {
+        String stem = name.replaceFirst("~[0-9]+$", "");
+        while (stem.getBytes(UTF_8).length > StoreLimits.NAME_BYTES_MAX - "~1024".length())
+        {
+            stem = stem.substring(0, stem.offsetByCodePoints(stem.length(), -1));
+        }
+        String free = name;
+        for (int number = 2; isTaken.test(free); number++)
+        {
+            free = stem + "~" + number;
+        }
+        return free;
+    }
+
+    /** Returns the UUID by which a store names an account. Stores keep it, so it never changes. */
+    public static String purchaseTokenOf(final long accountId)
+    {
+        return new UUID(0x6d75_7374_6572_4000L, Long.MIN_VALUE | accountId).toString();
+    }
+
+    /** True for the hook of a purchase or a refund. Money has moved, so no refusal uses up that hook. */
+    public static boolean isOfMoney(final String trigger)
+    {
+        return trigger.equals("PURCHASED") || trigger.equals("REFUNDED");
+    }
+
+    /** Returns the product of a proof of the pretended store, such as {@code gems-500/1}; null for another text. */
+    public static String pretendedProductOf(final String proof)
+    {
+        return proof.matches("[^/]+/[^/]+") ? proof.substring(0, proof.indexOf('/')) : null;
+    }
+
+    /** Returns the proof that a proof such as {@code gems-500/1/refund} refunds; null for another text. */
+    public static String pretendedRefundOf(final String proof)
+    {
+        return proof.matches("[^/]+/[^/]+/refund") ? proof.substring(0, proof.lastIndexOf('/')) : null;
     }
 }

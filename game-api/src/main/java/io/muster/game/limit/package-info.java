@@ -1,5 +1,5 @@
 /**
- * The limits of an account, which world nodes and rehearsals both apply. Games do not use this package. It has no
- * state, so any thread may call it.
+ * The limits and rules that world nodes and rehearsals both apply. Games do not use this package. Only an index has
+ * state; any thread may call the other classes.
  */
 package io.muster.game.limit;

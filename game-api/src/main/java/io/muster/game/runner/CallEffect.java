@@ -65,14 +65,38 @@ public record CallEffect(Verb kind, String collection, String name, long account
         /** The timer as name. */
         CANCEL,
 
-        /** The account, and contents as for SCHEDULE. */
+        /** The account or as name the key of a shared owner, and contents as for SCHEDULE. */
         SEND,
 
         /**
          * The game as name, and the amount 1 for the party. Contents have spaces between them: the record for a
          * failure, the JSON of the attributes, the parameters in Base64, and the JSON of the record.
          */
-        CREATE
+        CREATE,
+
+        /** The key of a shared owner as name, and contents as for SCHEDULE. */
+        ASK,
+
+        /** The asset as name, and the amount that goes with a question or an answer. */
+        PAY,
+
+        /** Collection, name, contents and receiver of a document. With 0 it goes with a question or an answer. */
+        GIVE,
+
+        /** What came with a question: the asset as name and the amount, or the collection and name of a PUT. */
+        RECEIVE,
+
+        /** The collection whose main document has changed, and the JSON of the names of its listed fields. */
+        LIST,
+
+        /** Contents as for SCHEDULE, for all accounts. */
+        VISIT,
+
+        /** The host as name. Contents are a record, a space and the JSON of the request with that record's value. */
+        REQUEST,
+
+        /** The JSON of a verified purchase. */
+        REDEEM
     }
 
     /** Returns the amounts of an offer. @param side {@code given} or {@code wanted}. */

@@ -1,10 +1,14 @@
 package io.muster.game.runner;
 
 import io.muster.game.Account;
+import io.muster.game.Change;
 import org.agrona.DirectBuffer;
 
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * All that a run of a call depends on, beside its version.
@@ -51,6 +55,13 @@ public record CallInput(
     {
         this(id, trigger, name, arguments, nowMs, key, account,
             new InputScope(collections, assets, facts, resultBytesMax));
+    }
+
+    /** Returns the name under which a run has the answer to a question. Only a short question is its own name. */
+    public static String nameOfFact(final String question)
+    {
+        final byte[] bytes = question.getBytes(UTF_8);
+        return bytes.length <= Change.NAME_BYTES_MAX ? question : "#" + UUID.nameUUIDFromBytes(bytes);
     }
 
     InputScope scope()

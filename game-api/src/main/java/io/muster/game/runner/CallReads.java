@@ -14,6 +14,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 /**
  * The account as one run sees it: its input with the run's effects so far. A read of something that the input lacks
  * ends the run with the effect WANT.
@@ -102,12 +104,21 @@ final class CallReads
         return documents.computeIfAbsent(name, (same) -> new HashMap<>());
     }
 
-    /** Returns the world node's answer to a question of up to 48 bytes. Needs {@link CallInput#isLarge}. */
+    /** Returns the world node's answer to a question. Needs {@link CallInput#isLarge}. */
     String fact(final String question)
     {
         final String answer = input.scope().facts.apply(question);
-        read(Verb.READ, CallInput.FACTS, question, answer != null);
+        final String name = CallInput.nameOfFact(question);
+        read(Verb.READ, CallInput.FACTS, name, answer != null, name.equals(question) ? "" : question);
         return answer;
+    }
+
+    /** Asks with a word and the JSON of its arguments. @return the tree of the answer, or null for an empty answer. */
+    Object ask(final String word, final Object... arguments)
+    {
+        call.requireLevelSeven();
+        final String answer = fact(word + (arguments.length == 0 ? "" : " " + Json.print(List.of(arguments))));
+        return answer.isEmpty() ? null : Json.parse(word, answer);
     }
 
     /** Notes the use of the random numbers, which the world node keeps after a refusal. */
@@ -126,11 +137,17 @@ final class CallReads
 
     private void read(final Verb kind, final String collection, final String name, final boolean isInInput)
     {
+        read(kind, collection, name, isInInput, "");
+    }
+
+    private void read(
+        final Verb kind, final String collection, final String name, final boolean isInInput, final String question)
+    {
         if (reads.add(List.of(kind, collection, name)))
         {
             call.refuseUnless(reads.size() <= READS_MAX, "PAYLOAD_TOO_LARGE",
                 "the call reads too many collections, offers and other accounts");
-            call.add(new CallEffect(isInInput ? kind : Verb.WANT, collection, name, 0, 0, new byte[0]));
+            call.add(new CallEffect(isInInput ? kind : Verb.WANT, collection, name, 0, 0, question.getBytes(UTF_8)));
         }
         call.refuseUnless(isInInput, CallResult.NONE, "");
     }

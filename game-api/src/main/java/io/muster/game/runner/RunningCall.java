@@ -7,19 +7,33 @@ import io.muster.game.DocumentCollection;
 import io.muster.game.GameEvent;
 import io.muster.game.GameRandom;
 import io.muster.game.NewInstance;
+import io.muster.game.Saved;
+import io.muster.game.purchase.Purchase;
+import io.muster.game.purchase.Receipt;
 import io.muster.game.runner.CallEffect.Verb;
+import io.muster.game.service.AccountView;
 import io.muster.game.service.Call;
 import io.muster.game.service.CallRefusal;
 import io.muster.game.service.Notice;
+import io.muster.game.shared.Answer;
+import io.muster.game.shared.OwnerView;
+import io.muster.game.shared.Question;
+import io.muster.game.shared.Search;
+import io.muster.game.shared.SearchPage;
+import io.muster.game.shared.SharedOwner;
+import io.muster.game.web.WebRequest;
+import io.muster.game.web.WebResponse;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -28,6 +42,7 @@ import java.util.stream.Stream;
 public final class RunningCall implements Call
 {
     private static final int TIMER_BYTES_MAX = 32;
+    private static final int OWNER_ID_BYTES_MAX = 35;
     private static final int KEY_BYTES_MAX = 4_096;
     private static final int OFFER_ASSETS_MAX = 16;
 
@@ -39,6 +54,7 @@ public final class RunningCall implements Call
     private static final long TIME_MS_MAX = 9_999_999_999_999L;
 
     final StoredValues stored = new StoredValues();
+    final EscrowEffects escrow;
 
     private final List<CallEffect> effects = new ArrayList<>();
     private final CallReads reads;
@@ -72,6 +88,7 @@ public final class RunningCall implements Call
         this.input = input;
         this.isCheck = isCheck;
         reads = new CallReads(input, this);
+        escrow = new EscrowEffects(this, reads);
         random.useKey(input.key());
     }
 
@@ -83,6 +100,7 @@ public final class RunningCall implements Call
         try
         {
             text = resultOf(method.get());
+            escrow.requireOnlyQuestion(effects);
         }
         catch (final Throwable ex)
         {
@@ -101,7 +119,7 @@ public final class RunningCall implements Call
 
     private String resultOf(final String json)
     {
-        if (!input.isLarge() || isCheck)
+        if (!input.isLarge() || isCheck || isShared())
         {
             return within(json);
         }
@@ -125,7 +143,23 @@ public final class RunningCall implements Call
     @Override
     public long accountId()
     {
-        return input.account().id();
+        return isShared() ? 0 : input.account().id();
+    }
+
+    /** The ids of shared owners are above those of accounts. */
+    boolean isShared()
+    {
+        return input.account().id() > Change.AMOUNT_MAX;
+    }
+
+    void requireLevelSeven()
+    {
+        refuseUnless(input.isLarge(), "TEMPLATE_UNKNOWN", "a call can do this once the upgrade is finalized");
+    }
+
+    Stream<CallEffect> effects()
+    {
+        return effects.stream();
     }
 
     @Override
@@ -206,7 +240,28 @@ public final class RunningCall implements Call
     public void save(final String name, final Record value)
     {
         final String collection = SavedDocuments.collectionOf(value.getClass());
-        store(collection, name, new UnsafeBuffer(utf8(stored.write(value, document(collection, name)))));
+        final String json = stored.write(value, document(collection, name));
+        store(collection, name, new UnsafeBuffer(utf8(json)));
+        if (relist(value.getClass(), name))
+        {
+            within(json);
+            refuseUnless(ListedFields.of(value.getClass()).fit(value), "WRITE_MALFORMED",
+                "a listed text has at most " + Change.NAME_BYTES_MAX + " bytes");
+        }
+    }
+
+    /** Has the index follow a changed document. @return false if the document is not listed. */
+    boolean relist(final Class<?> record, final String name)
+    {
+        final List<String> fields =
+            isShared() && name.equals(Saved.MAIN) ? ListedFields.of(record).storedNames() : List.of();
+        final String collection = SavedDocuments.collectionOf(record);
+        if (!fields.isEmpty() &&
+            effects().noneMatch((it) -> it.kind() == Verb.LIST && it.collection().equals(collection)))
+        {
+            add(new CallEffect(Verb.LIST, collection, "", 0, 0, utf8(Json.print(fields))));
+        }
+        return !fields.isEmpty();
     }
 
     @Override
@@ -216,6 +271,7 @@ public final class RunningCall implements Call
         stored.onDeleted(collection, name);
         add(new CallEffect(Verb.DELETE, collection, named(name), 0, 0, new byte[0]));
         reads.collection(collection).put(name, null);
+        relist(record, name);
     }
 
     @Override
@@ -244,6 +300,11 @@ public final class RunningCall implements Call
     @Override
     public void transfer(final long toAccountId, final String asset, final long amount)
     {
+        if (escrow.answers(toAccountId))
+        {
+            escrow.pay(asset, amountOf(amount, 1));
+            return;
+        }
         add(Verb.TRANSFER, named(asset), other(toAccountId), amountOf(amount, 1), "");
         reads.add(asset, -amount);
     }
@@ -252,6 +313,7 @@ public final class RunningCall implements Call
     public long offer(
         final long toAccountId, final Map<String, Long> given, final Map<String, Long> wanted, final long expiresMs)
     {
+        refuseUnless(!isShared(), "ACCOUNT_REQUIRED", "");
         refuseUnless(!given.isEmpty() && given.size() <= OFFER_ASSETS_MAX && wanted.size() <= OFFER_ASSETS_MAX,
             "WRITE_MALFORMED", "an offer gives 1 to 16 assets, and wants at most 16");
         Stream.of(given, wanted).forEach((side) -> side.forEach((asset, amount) -> amountOf(amount, 1)));
@@ -368,7 +430,122 @@ public final class RunningCall implements Call
         add(InstanceEffects.of(instance, isForParty, messageOf(ifFailed)));
     }
 
-    private String messageOf(final Record value)
+    @Override
+    public <R> Answer<R> ask(final SharedOwner owner, final Question<R> question)
+    {
+        return escrow.ask(owner, question);
+    }
+
+    @Override
+    public SharedOwner owner()
+    {
+        if (!isShared())
+        {
+            throw new IllegalStateException("this call runs for an account, and not for a shared owner");
+        }
+        return OtherOwners.ownerOf(reads.fact("owner"));
+    }
+
+    @Override
+    public long callerId()
+    {
+        return escrow.callerId();
+    }
+
+    @Override
+    public long paid(final String asset)
+    {
+        return escrow.paid(asset);
+    }
+
+    @Override
+    public <T extends Record> Map<String, T> received(final Class<T> record)
+    {
+        return escrow.received(record);
+    }
+
+    @Override
+    public void give(final long toAccountId, final Class<? extends Record> record, final String name)
+    {
+        escrow.give(escrow.answers(toAccountId) ? 0 : other(toAccountId), record, name);
+    }
+
+    @Override
+    public void send(final SharedOwner owner, final Record value)
+    {
+        add(Verb.SEND, keyOf(owner), 0, 0, messageOf(value));
+    }
+
+    @Override
+    public void sendToAll(final Record value)
+    {
+        if (callerId() != 0)
+        {
+            throw new IllegalStateException("a call of an account cannot send to all; use a job or the backend");
+        }
+        add(Verb.VISIT, "", 0, 0, messageOf(value));
+    }
+
+    @Override
+    public <T extends Record> SearchPage<T> list(final Search<T> search)
+    {
+        return new OtherOwners(this, reads).list(search.terms());
+    }
+
+    @Override
+    public OwnerView about(final SharedOwner owner)
+    {
+        return new OtherOwners(this, reads).about(keyOf(owner));
+    }
+
+    @Override
+    public AccountView about(final long accountId)
+    {
+        return new OtherOwners(this, reads).about(accountId);
+    }
+
+    @Override
+    public Map<Long, String> names(final Collection<Long> accountIds)
+    {
+        return new OtherOwners(this, reads).names(accountIds);
+    }
+
+    @Override
+    public void request(final WebRequest request, final Record then)
+    {
+        new OutsideEffects(this, reads).request(request, messageOf(then));
+    }
+
+    @Override
+    public WebResponse response()
+    {
+        return new OutsideEffects(this, reads).response();
+    }
+
+    @Override
+    public <T extends Record> Optional<T> response(final Class<T> record)
+    {
+        return new OutsideEffects(this, reads).response(record);
+    }
+
+    @Override
+    public Purchase redeem(final Receipt receipt)
+    {
+        return new OutsideEffects(this, reads).redeem(receipt);
+    }
+
+    /** Each guild has one key, so its id has no other spelling. */
+    String keyOf(final SharedOwner owner)
+    {
+        requireLevelSeven();
+        refuseUnless(owner.kind().matches("[a-z0-9-]{1,12}") && !owner.id().isEmpty() &&
+            utf8(owner.id()).length <= OWNER_ID_BYTES_MAX && GameWrite.isShortText(owner.id()), "WRITE_MALFORMED",
+            "a shared owner has a kind of 1 to 12 of a-z 0-9 -, and an id of 1 to " + OWNER_ID_BYTES_MAX + " bytes");
+        refuseUnless(!owner.kind().equals("guild") || owner.id().matches("0|[1-9][0-9]{0,15}"), "RECEIVER_UNKNOWN", "");
+        return owner.toString();
+    }
+
+    String messageOf(final Record value)
     {
         return named(Names.of(value.getClass()).get(0)) + " " + within(stored.writeTimer(value));
     }
@@ -378,14 +555,14 @@ public final class RunningCall implements Call
         return within(JsonValues.forClients(value, value.getClass(), value.getClass(), true));
     }
 
-    private String within(final String json)
+    String within(final String json)
     {
         refuseUnless(utf8(json).length <= VALUE_BYTES_MAX, "PAYLOAD_TOO_LARGE",
             "a value has at most " + VALUE_BYTES_MAX + " bytes of JSON");
         return json;
     }
 
-    private CallEffect add(final Verb kind, final String name, final long account, final long amount, final String text)
+    CallEffect add(final Verb kind, final String name, final long account, final long amount, final String text)
     {
         return add(new CallEffect(kind, "", name, account, amount, utf8(text)));
     }
@@ -396,6 +573,11 @@ public final class RunningCall implements Call
         {
             throw new IllegalStateException("a check has no effects, but this one has: " + effect);
         }
+        if (effect.kind().compareTo(Verb.CREATE) > 0)
+        {
+            requireLevelSeven();
+        }
+        refuseUnless(effect.contents().length <= DocumentCollection.BYTES_MAX, "PAYLOAD_TOO_LARGE", "");
         bytes += effect.contents().length;
         count += input.isLarge() ? weightOf(effect.kind()) : 1;
         final int countMax = input.isLarge() ? EFFECTS_MAX : FORMER_EFFECTS_MAX;
@@ -417,7 +599,7 @@ public final class RunningCall implements Call
         };
     }
 
-    private String named(final String name)
+    String named(final String name)
     {
         refuseUnless(!name.isEmpty() && GameWrite.isShortText(name), "WRITE_MALFORMED",
             "a name has 1 to " + Change.NAME_BYTES_MAX + " bytes, and no control character");
@@ -431,14 +613,14 @@ public final class RunningCall implements Call
         return named(name);
     }
 
-    private String wordOf(final String word)
+    String wordOf(final String word)
     {
         refuseUnless(AttributeSchema.isWord(word) && !GameTypeValidator.MUSTER_COLLECTIONS.contains(word),
             "WRITE_MALFORMED", "a collection or a leaderboard is 1 to 12 of a-z 0-9 - _ .");
         return word;
     }
 
-    private long amountOf(final long amount, final long least)
+    long amountOf(final long amount, final long least)
     {
         refuseUnless(amount >= least && amount <= Change.AMOUNT_MAX, "WRITE_MALFORMED",
             "an amount is from " + least + " to 2^53 - 1");

@@ -102,6 +102,7 @@ public final class SavedDocuments
                 ", so it needs a method static void upgrade(int from, Map<String, Object> fields)");
         }
         ConfigTypes.check("@Saved", record);
+        ListedFields.of(record);
         return name;
     }
 

@@ -1,5 +1,6 @@
 package io.muster.game.runner;
 
+import io.muster.game.purchase.Purchase;
 import io.muster.game.service.Call;
 import io.muster.game.service.Callable;
 import io.muster.game.service.Hook;
@@ -8,13 +9,17 @@ import io.muster.game.service.MatchEnd;
 import io.muster.game.service.On;
 import io.muster.game.service.SeasonRank;
 import io.muster.game.service.Ticket;
+import io.muster.game.shared.Answer;
+import io.muster.game.shared.Question;
 
+import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,7 +40,8 @@ public record ServiceMethod(String label, String trigger, String name, Map<Strin
     private static final Map<Hook, Class<?>> CHECKED =
         Map.of(Hook.TICKET, Ticket.class, Hook.NAME, String.class, Hook.CHAT, String.class);
     private static final Map<Hook, Class<?>> PASSED =
-        Map.of(Hook.MATCH_ENDED, MatchEnd.class, Hook.SEASON_CLOSED, SeasonRank.class);
+        Map.of(Hook.MATCH_ENDED, MatchEnd.class, Hook.SEASON_CLOSED, SeasonRank.class,
+        Hook.PURCHASED, Purchase.class, Hook.REFUNDED, Purchase.class);
 
     /**
      * Checks a method.
@@ -53,14 +59,18 @@ public record ServiceMethod(String label, String trigger, String name, Map<Strin
         require(annotationsOf(method) == 1, label, "must have only one of @Callable, @On and @Job");
         final Map<String, Type> parameters = new LinkedHashMap<>();
         IntStream.range(1, types.length).forEach((i) -> parameters.put(names.get(i - 1), types[i]));
-        Stream.concat(parameters.values().stream(), Stream.of(method.getGenericReturnType()))
+        Stream.concat(parameters.values().stream(), Stream.of(resultOf(method)))
             .filter((type) -> type != void.class).forEach((type) -> checkType(label, type));
 
         final Callable callable = method.getAnnotation(Callable.class);
         final Hook hook = method.isAnnotationPresent(On.class) ? method.getAnnotation(On.class).value() : null;
         final String trigger = hook != null ? hook.name() : callable == null ? JOB :
             callable.value() == Callable.Callers.PLAYERS ? PLAYER : BACKEND;
-        if (callable == null)
+        if (hook == Hook.ASKED)
+        {
+            checkAnswer(label, method);
+        }
+        else if (callable == null)
         {
             checkSignature(label, method, hook);
         }
@@ -74,7 +84,8 @@ public record ServiceMethod(String label, String trigger, String name, Map<Strin
         final On on = method.getAnnotation(On.class);
         if (on != null)
         {
-            return on.value() == Hook.TIMER ? Names.of(method.getParameterTypes()[1]) : List.of("");
+            return on.value() == Hook.TIMER || on.value() == Hook.ASKED ?
+                Names.of(method.getParameterTypes()[1]) : List.of("");
         }
         final List<String> names = Names.of(method.getDeclaringClass(), label.substring(0, label.indexOf('.'))).stream()
             .flatMap((service) -> Names.of(method, method.getName()).stream()
@@ -105,6 +116,44 @@ public record ServiceMethod(String label, String trigger, String name, Map<Strin
         require(ConfigTypes.isValid(type), label, "cannot take or return a " + type.getTypeName() +
             "; use a boolean, int, long, float, double, String, enum, record, List, Map or Optional");
         ConfigTypes.recordsIn(type).forEach((record) -> ConfigTypes.check(label, record));
+    }
+
+    /** Returns the type of a method's result as its callers see it, which for an {@link Answer} is the answer's. */
+    public static Type resultOf(final Method method)
+    {
+        return method.getReturnType() == Answer.class && method.isAnnotationPresent(Callable.class) ?
+            argumentOf(method.getGenericReturnType()) : method.getGenericReturnType();
+    }
+
+    private static Type argumentOf(final Type generic)
+    {
+        final Type argument = KotlinForms.withoutWildcards(ConfigTypes.elementOf(generic));
+        return argument == Void.class || argument.getTypeName().equals("kotlin.Unit") ? void.class :
+            argument instanceof Class<?> plain ? MethodType.methodType(plain).unwrap().returnType() : argument;
+    }
+
+    private static void checkAnswer(final String label, final Method method)
+    {
+        final Optional<Type> answer = Stream.of(method.getParameterTypes()).skip(1).filter(Class::isRecord)
+            .flatMap((it) -> Stream.of(it.getGenericInterfaces()))
+            .filter((it) -> ConfigTypes.rawOf(it) == Question.class)
+            .findFirst().map(ServiceMethod::argumentOf);
+        require(method.getParameterCount() == 2 && answer.isPresent(), label,
+            "must take a Call and a record that implements Question");
+        require(answer.get().getTypeName().equals(KotlinForms.withoutWildcards(resultOf(method)).getTypeName()), label,
+            "must return " + answer.get().getTypeName() + ", as its Question says");
+    }
+
+    /** Returns the type of the result as callers see it. */
+    public Type result()
+    {
+        return resultOf(method);
+    }
+
+    /** Returns the value of a result, or null if the method has none. */
+    public Object valueOf(final String json)
+    {
+        return result() == void.class ? null : JsonValues.LENIENT.valueOf(Json.parse(label, json), result(), label);
     }
 
     /** @param hook null for a job. */
@@ -143,20 +192,29 @@ public record ServiceMethod(String label, String trigger, String name, Map<Strin
     /** Runs the method once, on this thread. */
     CallResult run(final CallInput input)
     {
-        final RunningCall call = new RunningCall(input, method.getReturnType() != void.class && !isCallable());
+        final boolean isAsked = trigger.equals(Hook.ASKED.name());
+        final RunningCall call =
+            new RunningCall(input, method.getReturnType() != void.class && !isCallable() && !isAsked);
         return call.run(() ->
         {
+            if (isAsked)
+            {
+                call.escrow.receive();
+            }
             final Object[] arguments = Stream.concat(Stream.of(call), Stream.of(argumentsOf(input, call))).toArray();
             final Object result = Reflection.call(
                 () -> method.invoke(Reflection.constructorOf(method.getDeclaringClass()).newInstance(), arguments));
-            return method.getReturnType() == void.class ? "null" : JsonValues.forClients(
-                result, method.getGenericReturnType(), method.getDeclaringClass(), input.trigger().equals(PLAYER));
+            final boolean asks = method.getReturnType() == Answer.class;
+            require(asks == call.escrow.isAsking(), label, "must be @Callable, and return the result of call.ask");
+            return asks || method.getReturnType() == void.class ? "null" : JsonValues.forClients(
+                result, result(), method.getDeclaringClass(),
+                input.trigger().equals(PLAYER) || call.escrow.answersPlayer());
         });
     }
 
     private Object[] argumentsOf(final CallInput input, final RunningCall call)
     {
-        if (trigger.equals(Hook.TIMER.name()))
+        if (trigger.equals(Hook.TIMER.name()) || trigger.equals(Hook.ASKED.name()))
         {
             return new Object[]{ call.stored.readTimer(method.getParameterTypes()[1], input.arguments()) };
         }

@@ -10,7 +10,6 @@ import io.muster.game.service.Service;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -161,16 +160,25 @@ public final class ServiceSet
         return checkTimers(result);
     }
 
-    /** Returns a result, or a failure if it has a timer that no method takes. */
+    /** Returns a result, or a failure if it has a timer, a question or a purchase that no method takes. */
     public CallResult checkTimers(final CallResult result)
     {
-        return result.effects().stream()
-            .filter((it) -> it.kind() == CallEffect.Verb.SCHEDULE || it.kind() == CallEffect.Verb.SEND ||
-            it.kind() == CallEffect.Verb.CREATE)
-            .map((it) -> new String(it.contents(), StandardCharsets.UTF_8).split(" ", 2)[0])
-            .filter((record) -> find(Hook.TIMER.name(), record) == null).findFirst()
-            .map((record) -> new CallResult("CALL_FAILED", "", List.of(),
-                new IllegalStateException("no method with @On(Hook.TIMER) takes a " + record)))
-            .orElse(result);
+        for (final CallEffect effect : result.effects())
+        {
+            final Hook hook = switch (effect.kind())
+            {
+                case SCHEDULE, SEND, CREATE, VISIT, REQUEST -> Hook.TIMER;
+                case ASK -> Hook.ASKED;
+                case REDEEM -> Hook.PURCHASED;
+                default -> null;
+            };
+            final String record = hook == null || hook == Hook.PURCHASED ? "" : effect.text().split(" ", 2)[0];
+            if (hook != null && find(hook.name(), record) == null)
+            {
+                return new CallResult("CALL_FAILED", "", List.of(), new IllegalStateException(
+                    "no method with @On(Hook." + hook + ") takes a " + (record.isEmpty() ? "Purchase" : record)));
+            }
+        }
+        return result;
     }
 }

@@ -6,9 +6,22 @@ import io.muster.game.GameEvent;
 import io.muster.game.GameRandom;
 import io.muster.game.NewInstance;
 import io.muster.game.Saved;
+import io.muster.game.limit.CallRules;
+import io.muster.game.purchase.Purchase;
+import io.muster.game.purchase.Receipt;
+import io.muster.game.shared.Answer;
+import io.muster.game.shared.OwnerView;
+import io.muster.game.shared.Question;
+import io.muster.game.shared.Search;
+import io.muster.game.shared.SearchPage;
+import io.muster.game.shared.SharedOwner;
+import io.muster.game.web.WebRequest;
+import io.muster.game.web.WebResponse;
 import org.agrona.DirectBuffer;
 
+import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * One run of a method of a {@link Service}: what it may read, and its effects. The effects happen together and once
@@ -35,7 +48,7 @@ public interface Call
     /** Bytes of the JSON of a notice, of the value of a timer, and of a result for an SDK of release 0.4. */
     int VALUE_BYTES_MAX = 16_000;
 
-    /** Returns the account for which the call runs; 0 for a job, and for a backend that names no account. */
+    /** Returns the account for which the call runs; 0 for a job, a shared owner, and a backend that names none. */
     long accountId();
 
     /** Returns the number by which the ledger, the crashes and {@code muster replay call} name this call. */
@@ -175,5 +188,149 @@ public interface Call
     default void createPartyInstance(final NewInstance instance, final Record ifFailed)
     {
         throw new UnsupportedOperationException("this call creates no instances");
+    }
+
+    /**
+     * Asks a shared owner, whose method with {@link Hook#ASKED} decides. A {@link Callable} method must return the
+     * result, and may have no other effect. So its call is applied whole and once, or changes nothing.
+     * <pre>
+     *   return call.ask(SharedOwner.of("lot", id), new Buy()).paying("gold", price);
+     * </pre>
+     * A guild that does not exist gives {@code RECEIVER_UNKNOWN}. This and all later methods need feature level 7.
+     */
+    default <R> Answer<R> ask(final SharedOwner owner, final Question<R> question)
+    {
+        throw unsupported();
+    }
+
+    /** Returns the shared owner for which the call runs. @throws IllegalStateException in a call of an account. */
+    default SharedOwner owner()
+    {
+        throw unsupported();
+    }
+
+    /** Returns the account that has asked, in a method with {@link Hook#ASKED}; otherwise {@link #accountId}. */
+    default long callerId()
+    {
+        throw unsupported();
+    }
+
+    /** Returns the amount that came with the question. The balance of the owner already includes it. */
+    default long paid(final String asset)
+    {
+        throw unsupported();
+    }
+
+    /** Returns the documents that came with the question, by the names under which the owner now has them. */
+    default <T extends Record> Map<String, T> received(final Class<T> record)
+    {
+        throw unsupported();
+    }
+
+    /**
+     * Moves a document to another account, or is refused with {@code DOCUMENT_UNKNOWN}. The document waits while the
+     * receiver is full or a game holds its collection. If its name is taken, it gets a suffix such as {@code ~2}.
+     */
+    default void give(final long toAccountId, final Class<? extends Record> record, final String name)
+    {
+        throw unsupported();
+    }
+
+    /** Passes a value to the method with {@link Hook#TIMER} for its record, as a later call of a shared owner. */
+    default void send(final SharedOwner owner, final Record value)
+    {
+        throw unsupported();
+    }
+
+    /**
+     * Passes a value to the method with {@link Hook#TIMER} for its record, once for each account. The call must be one
+     * whose {@link #callerId} is 0, such as a job.
+     */
+    default void sendToAll(final Record value)
+    {
+        throw unsupported();
+    }
+
+    /** Returns a page of shared owners. */
+    default <T extends Record> SearchPage<T> list(final Search<T> search)
+    {
+        throw unsupported();
+    }
+
+    /** Returns a reader of a shared owner. */
+    default OwnerView about(final SharedOwner owner)
+    {
+        throw unsupported();
+    }
+
+    /** Returns a reader of any account. */
+    default AccountView about(final long accountId)
+    {
+        throw unsupported();
+    }
+
+    /** Returns the names of up to 256 accounts at once, without those that do not exist. */
+    default Map<Long, String> names(final Collection<Long> accountIds)
+    {
+        throw unsupported();
+    }
+
+    /**
+     * Has a request sent after the commit, with an {@code Idempotency-Key} that is equal in all its attempts.
+     *
+     * @param then is passed once to the method with {@link Hook#TIMER} for its record, which reads {@link #response}.
+     */
+    default void request(final WebRequest request, final Record then)
+    {
+        throw unsupported();
+    }
+
+    /** Returns the end of a {@link #request}. @throws IllegalStateException in any other call. */
+    default WebResponse response()
+    {
+        throw unsupported();
+    }
+
+    /** Reads the body of the {@link #response} as JSON. Unknown fields are passed over, and missing ones are empty. */
+    default <T extends Record> Optional<T> response(final Class<T> record)
+    {
+        throw unsupported();
+    }
+
+    /**
+     * Verifies a receipt with its store, and passes the purchase to {@link Hook#PURCHASED}, once across all accounts.
+     * The call is refused with {@code RECEIPT_INVALID}, with {@code RECEIPT_UNCHECKED} if the client must try again
+     * later, or with {@code KEY_CLAIMED} if the purchase has been redeemed.
+     */
+    default Purchase redeem(final Receipt receipt)
+    {
+        throw unsupported();
+    }
+
+    /** Returns the text that binds a purchase to this account: Apple's app account token, Google's account id. */
+    default String purchaseToken()
+    {
+        return CallRules.purchaseTokenOf(accountId());
+    }
+
+    /**
+     * Takes an amount as far as the balance allows, and keeps the rest as the balance {@code debt.ASSET}. An earlier
+     * debt is taken too, so the amount 0 only collects that debt.
+     *
+     * @return the remaining debt.
+     */
+    default long takeBack(final String asset, final long amount)
+    {
+        final String debt = "debt." + asset;
+        grant(debt, amount);
+        final long taken = Math.min(balance(asset), balance(debt));
+        spend(asset, taken);
+        spend(debt, taken);
+        return balance(debt);
+    }
+
+    private static UnsupportedOperationException unsupported()
+    {
+        return new UnsupportedOperationException("only the calls of Muster have this method");
     }
 }

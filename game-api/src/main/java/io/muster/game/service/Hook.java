@@ -4,7 +4,7 @@ package io.muster.game.service;
  * The occasions on which Muster calls a method with {@link On}. Each is applied once. If the method throws, it runs
  * again later, so that a corrected version can complete it.
  * <p>
- * The last three are checks. A check returns its argument or a changed one, or refuses. It can read, but has no
+ * TICKET, NAME and CHAT are checks. A check returns its argument or a changed one, or refuses. It can read, but has no
  * effects. Its account is 0 for a visitor and for an account that does not exist yet.
  */
 public enum Hook
@@ -37,5 +37,20 @@ public enum Hook
     NAME,
 
     /** {@code String m(Call call, String text)}: before a chat message is stored. */
-    CHAT
+    CHAT,
+
+    /**
+     * {@code R m(Call call, Q question)}: answers {@link Call#ask}, and runs for the shared owner. A jar has one such
+     * method for each record. If the method throws, a player gets its refund, and the method does not run again.
+     */
+    ASKED,
+
+    /**
+     * {@code void m(Call call, Purchase purchase)}: grants the goods of {@link Call#redeem}. The player has paid, so
+     * the hook also runs again after a refusal.
+     */
+    PURCHASED,
+
+    /** {@code void m(Call call, Purchase purchase)}: after a refund by the store. A refusal counts as above. */
+    REFUNDED
 }

@@ -62,7 +62,8 @@ public final class CallMessages
         return new CallInput(message.callId(), message.trigger().name(), name, arguments, message.timeMs(),
             new UnsafeBuffer(key), account, collections,
             message.lacksBalances() == BooleanType.TRUE ? balances.keySet() : null,
-            (it) -> Optional.ofNullable(account.document(CallInput.FACTS, it)).map(Document::text).orElse(null),
+            (it) -> Optional.ofNullable(account.document(CallInput.FACTS, CallInput.nameOfFact(it)))
+                .map(Document::text).orElse(null),
             Math.max(0, message.resultBytesMax()));
     }
 

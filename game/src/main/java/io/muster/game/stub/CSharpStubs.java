@@ -80,7 +80,7 @@ record CSharpStubs(ServiceStubs all)
 
     private String methodOf(final ServiceMethod method)
     {
-        final Type result = method.method().getGenericReturnType();
+        final Type result = method.result();
         final String arguments = ServiceStubs.join(
             method.parameters(), ", ", (name, type) -> "[\"" + name + "\"] = " + write(type, "@" + name, 0));
         final String call = "await _services.CallAsync(\"" + method.label() + "\", Json_.Print(" +

@@ -75,7 +75,7 @@ final class GdScriptStubs
         final GdScriptNames names = new GdScriptNames();
         final Map<String, String> locals = new HashMap<>();
         method.parameters().keySet().forEach((it) -> locals.put(it, names.member(it)));
-        final Type result = method.method().getGenericReturnType();
+        final Type result = method.result();
         return String.format(Locale.ROOT, METHOD, "[code]" + typeOf(result) + "[/code]", name,
             ServiceStubs.join(method.parameters(), ", ", (it, type) -> locals.get(it) + ": " + typeOf(type)),
             method.label(),

@@ -52,7 +52,7 @@ record JavaStubs(ServiceStubs all)
 
     private String methodOf(final ServiceMethod method)
     {
-        final Type result = method.method().getGenericReturnType();
+        final Type result = method.result();
         return String.format(Locale.ROOT, METHOD, typeOf(result, true), method.method().getName(),
             declarationsOf(method.parameters()), result == void.class ? "" : typeOf(result, true) + " value",
             method.label(), String.join(", ", method.parameters().keySet()),

@@ -49,7 +49,7 @@ public final class ServiceStubs
         services.values().stream().flatMap(List::stream).forEach((it) ->
         {
             it.parameters().values().forEach(this::add);
-            add(it.method().getGenericReturnType());
+            add(it.result());
         });
     }
 

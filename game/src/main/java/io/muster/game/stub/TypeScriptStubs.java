@@ -40,7 +40,7 @@ record TypeScriptStubs(ServiceStubs all)
         return "    " + key + ": (" + ServiceStubs.join(method.parameters(), ", ", (name, type) ->
             name + (name.matches(RESERVED) ? "_: " : ": ") + typeOf(type) +
                 (all.kindOf(type).equals("long") && !all.keepsDigits ? " | string" : "")) +
-            ") => call<" + typeOf(method.method().getGenericReturnType()) + ">('" + method.label() + "'" +
+            ") => call<" + typeOf(method.result()) + ">('" + method.label() + "'" +
             (values.isEmpty() ? "" : ", { " + values + " }") + "),\n";
     }
 

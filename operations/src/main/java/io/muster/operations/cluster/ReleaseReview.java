@@ -102,6 +102,11 @@ final class ReleaseReview
             throw ErrorCode.VERSION_REFUSED.exception("@Formerly needs feature level " +
                 Capability.RELEASE_SHAPES.level() + "; run ./muster upgrade finalize");
         }
+        if (next.hasHooksOfLevelSeven() && level < Capability.SHARED_OWNERS.level())
+        {
+            throw ErrorCode.VERSION_REFUSED.exception("shared owners and purchases need feature level " +
+                Capability.SHARED_OWNERS.level() + "; run ./muster upgrade finalize");
+        }
         if (next.hasReadOnlyCollections() && level < Capability.READ_ONLY_COLLECTIONS.level())
         {
             throw ErrorCode.VERSION_REFUSED.exception("read-only collections need feature level " +

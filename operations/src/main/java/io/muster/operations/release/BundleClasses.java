@@ -7,6 +7,7 @@ import io.muster.game.Saved;
 import io.muster.game.runner.Editions;
 import io.muster.game.runner.KotlinForms;
 import io.muster.game.runner.Names;
+import io.muster.game.runner.ServiceMethod;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.service.Callable;
 import io.muster.game.service.Hook;
@@ -168,6 +169,7 @@ final class BundleClasses extends ClassLoader
         final Parameter[] parameters = method.getParameters();
         final Callable callable = method.getAnnotation(Callable.class);
         final On on = method.getAnnotation(On.class);
+        shapes.hasHooksOfLevelSeven |= on != null && on.value().compareTo(Hook.CHAT) > 0;
         if (callable != null)
         {
             final List<ShapePart> parts = IntStream.range(1, parameters.length).mapToObj((i) -> partOf(parameters[i],
@@ -175,7 +177,8 @@ final class BundleClasses extends ClassLoader
                 shapeOf(KotlinForms.withoutWildcards(parameters[i].getParameterizedType()), true))).toList();
             shapes.declared.add(new Declared(
                 callable.value() == Callable.Callers.PLAYERS ? Sort.PLAYER_METHOD : Sort.BACKEND_METHOD, labels, 0,
-                shapes.edition, ValueShape.of(ValueShape.RECORD, parts), shapeOf(method.getGenericReturnType(), true)));
+                shapes.edition, ValueShape.of(ValueShape.RECORD, parts),
+                shapeOf(ServiceMethod.resultOf(method), true)));
         }
         else if (on != null && on.value() == Hook.TIMER)
         {
@@ -184,7 +187,7 @@ final class BundleClasses extends ClassLoader
             shapes.declared.add(
                 new Declared(Sort.TIMER, names, 0, shapes.edition, shapeOf(parameters[1].getType(), true), null));
         }
-        else if (on != null || method.isAnnotationPresent(Job.class))
+        else if (on != null ? on.value() != Hook.ASKED : method.isAnnotationPresent(Job.class))
         {
             add(on != null ? Sort.HOOK : Sort.JOB, on != null ? on.value().name() : labels.get(0), null);
         }

@@ -1,6 +1,7 @@
 package io.muster.operations.release;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
@@ -35,6 +36,7 @@ public final class VersionShapes
     int edition;
     boolean hasFormerNames;
     boolean hasReadOnlyCollections;
+    boolean hasHooksOfLevelSeven;
 
     /** Describes a bundle of any release. @throws CodedException GAME_JAR_UNUSABLE. */
     public static VersionShapes of(final Path bundle)
@@ -62,6 +64,7 @@ public final class VersionShapes
             all.codeChecksum += jar.codeChecksum;
             all.hasFormerNames |= jar.hasFormerNames;
             all.hasReadOnlyCollections |= jar.hasReadOnlyCollections;
+            all.hasHooksOfLevelSeven |= jar.hasHooksOfLevelSeven;
             all.edition = Math.max(all.edition, jar.edition);
         }
         return all;
@@ -82,6 +85,12 @@ public final class VersionShapes
     public boolean hasReadOnlyCollections()
     {
         return hasReadOnlyCollections;
+    }
+
+    /** True if a method answers for a shared owner, or takes purchases or refunds. */
+    public boolean hasHooksOfLevelSeven()
+    {
+        return hasHooksOfLevelSeven;
     }
 
     /** True if the version has typed documents or timers. */

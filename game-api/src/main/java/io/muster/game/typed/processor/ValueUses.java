@@ -33,7 +33,7 @@ final class ValueUses
         ARGUMENT, STORED, BALANCE_DATA, BACKEND_RESULT, SENT_TO_PLAYERS, TYPED_INPUT, TYPED_OUTPUT
     }
 
-    /** The records that the methods for timers take. */
+    /** The records that the methods for timers and questions take. */
     final Set<Element> timers = new LinkedHashSet<>();
 
     private final Map<Element, Set<Purpose>> purposes = new HashMap<>();
@@ -50,7 +50,8 @@ final class ValueUses
                 .forEach((it) -> add(it, isForPlayers(method) ? Purpose.SENT_TO_PLAYERS : Purpose.BACKEND_RESULT));
         }
         ElementFilter.methodsIn(project.with(On.class)).stream()
-            .filter((it) -> it.getAnnotation(On.class).value() == Hook.TIMER)
+            .filter((it) -> it.getAnnotation(On.class).value() == Hook.TIMER ||
+                it.getAnnotation(On.class).value() == Hook.ASKED)
             .flatMap((it) -> it.getParameters().stream()).flatMap((it) -> declaredIn(it.asType())).forEach(timers::add);
         timers.forEach((it) -> add(it, Purpose.STORED));
     }

@@ -1,0 +1,128 @@
+package io.muster.game.limit;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The listed fields of the shared owners that have one kind of document, for a world node and a rehearsal. A value is a
+ * Long, a String or a Boolean. Not thread-safe.
+ */
+public final class ListingIndex
+{
+    private final Map<String, Map<String, Object>> fieldsByKey = new HashMap<>();
+    /** By the name of a number. An order is built when the first search needs it. */
+    private final Map<String, NavigableSet<Place>> orders = new HashMap<>();
+
+    /** The position of an owner in an order. */
+    public record Place(long number, String key) implements Comparable<Place>
+    {
+        @Override
+        public int compareTo(final Place other)
+        {
+            return number != other.number ? Long.compare(number, other.number) : key.compareTo(other.key);
+        }
+
+        /** Returns the text with which a search continues behind this place. */
+        public String cursor()
+        {
+            return number + " " + key;
+        }
+
+        /** Returns null for a text that is no cursor. */
+        public static Place of(final String cursor)
+        {
+            final String[] parts = cursor.split(" ", 2);
+            try
+            {
+                return parts.length == 2 && cursor.length() < 100 ?
+                    new Place(Long.parseLong(parts[0]), parts[1]) : null;
+            }
+            catch (final NumberFormatException ex)
+            {
+                return null;
+            }
+        }
+    }
+
+    /** Returns some fields of a document. An older document may lack a field. */
+    public static Map<String, Object> fieldsOf(final Map<?, ?> document, final List<?> names)
+    {
+        return names.stream().map(Object::toString).filter((it) -> document.get(it) != null)
+            .collect(Collectors.toMap((it) -> it, document::get));
+    }
+
+    /** Lists an owner. @param fields null to remove the owner. */
+    public void put(final String key, final Map<String, Object> fields)
+    {
+        final Map<String, Object> old =
+            fields == null ? fieldsByKey.remove(key) : fieldsByKey.put(key, Map.copyOf(fields));
+        orders.forEach((name, places) ->
+        {
+            placeOf(key, old, name).ifPresent(places::remove);
+            placeOf(key, fields, name).ifPresent(places::add);
+        });
+    }
+
+    /** Returns the fields of all owners by their keys. The map follows the index. */
+    public Map<String, Map<String, Object>> all()
+    {
+        return Collections.unmodifiableMap(fieldsByKey);
+    }
+
+    private static Optional<Place> placeOf(final String key, final Map<String, Object> fields, final String name)
+    {
+        return Optional.ofNullable(
+            fields != null && fields.get(name) instanceof Long number ? new Place(number, key) : null);
+    }
+
+    /**
+     * Returns the places of a page, and one more place if there is a further page.
+     *
+     * @param search has {@code order}, {@code isDescending}, {@code cursor}, {@code size} and {@code conditions}. A
+     *               condition is a field with a list of values, or with the two ends of a range.
+     */
+    public List<Place> find(final Map<?, ?> search)
+    {
+        final NavigableSet<Place> rising = orders.computeIfAbsent((String)search.get("order"), (name) ->
+            fieldsByKey.entrySet().stream().flatMap((it) -> placeOf(it.getKey(), it.getValue(), name).stream())
+            .collect(Collectors.toCollection(TreeSet::new)));
+        final NavigableSet<Place> all = (Boolean)search.get("isDescending") ? rising.descendingSet() : rising;
+        final Place after = Place.of((String)search.get("cursor"));
+        final List<?> conditions = (List<?>)search.get("conditions");
+        final List<Place> found = new ArrayList<>();
+        // A stream of a view would count all its elements first.
+        for (final Iterator<Place> places = (after == null ? all : all.tailSet(after, false)).iterator();
+            places.hasNext() && found.size() <= (Long)search.get("size");)
+        {
+            final Place place = places.next();
+            if (fits(fieldsByKey.get(place.key), conditions))
+            {
+                found.add(place);
+            }
+        }
+        return found;
+    }
+
+    private static boolean fits(final Map<String, Object> fields, final List<?> conditions)
+    {
+        for (final Object it : conditions)
+        {
+            final List<?> condition = (List<?>)it;
+            final Object value = fields.get(condition.get(0));
+            if (condition.get(1) instanceof List<?> values ? value == null || !values.contains(value) :
+                !(value instanceof Long number) || number < (Long)condition.get(1) || number > (Long)condition.get(2))
+            {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,107 @@
+package io.muster.game.runner;
+
+import io.muster.game.Change;
+import io.muster.game.limit.ListingIndex;
+import io.muster.game.shared.Listed;
+import io.muster.game.shared.Search;
+
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** The {@link Listed} components of a record, and the searches by them. An index has the names of the store. */
+final class ListedFields
+{
+    private static final Set<Class<?>> NUMBERS = Set.of(int.class, Integer.class, long.class, Long.class);
+    private static final Set<Class<?>> OTHERS = Set.of(boolean.class, Boolean.class, String.class);
+    private static final int FIELDS_MAX = 8;
+    private static final ClassValue<ListedFields> OF_RECORDS = new ClassValue<>()
+    {
+        @Override
+        protected ListedFields computeValue(final Class<?> record)
+        {
+            return new ListedFields(record);
+        }
+    };
+
+    private final Map<String, RecordComponent> components = new TreeMap<>();
+    private final Class<?> record;
+
+    private ListedFields(final Class<?> record)
+    {
+        this.record = record;
+        Stream.of(record.getRecordComponents()).filter((it) -> it.isAnnotationPresent(Listed.class))
+            .forEach((it) -> components.put(it.getName(), it));
+        components.forEach((name, it) -> require(components.size() <= FIELDS_MAX &&
+            (NUMBERS.contains(it.getType()) || OTHERS.contains(it.getType()) || it.getType().isEnum()), name,
+            "cannot be @Listed: that is for at most " + FIELDS_MAX + " of int, long, boolean, String and enums"));
+    }
+
+    /** @throws IllegalArgumentException if a component cannot be listed. */
+    static ListedFields of(final Class<?> record)
+    {
+        return OF_RECORDS.get(record);
+    }
+
+    List<String> storedNames()
+    {
+        return components.keySet().stream().map(this::storedNameOf).toList();
+    }
+
+    /** True if each listed text of a value is short enough for the index. */
+    boolean fit(final Record value)
+    {
+        return JsonValues.formOf(record).valuesOf(value).entrySet().stream().allMatch((it) ->
+            !components.containsKey(it.getKey()) || !(it.getValue() instanceof String text) ||
+            text.getBytes(UTF_8).length <= Change.NAME_BYTES_MAX);
+    }
+
+    /** Returns a search as {@link ListingIndex#find} takes it. */
+    Map<String, Object> treeOf(final Search.Terms<?> terms)
+    {
+        final List<List<Object>> conditions = terms.conditions().stream().map((it) ->
+        {
+            final String name = (String)it.get(0);
+            return it.size() == 2 ? List.of(storedNameOf(name), valuesOf(name, it.get(1))) :
+                List.of(numberOf(name), it.get(1), it.get(2));
+        }).toList();
+        return new TreeMap<>(Map.of("order", numberOf(terms.order()), "isDescending", terms.isDescending(),
+            "cursor", terms.cursor(), "size", terms.size(), "conditions", conditions));
+    }
+
+    /** A document has a constant under the name that the constant had when the document was saved. */
+    private List<?> valuesOf(final String name, final Object value)
+    {
+        final Class<?> type = MethodType.methodType(components.get(name).getType()).wrap().returnType();
+        require(NUMBERS.contains(NUMBERS.contains(type) ? value.getClass() : type) || type.isInstance(value), name,
+            "cannot be compared with a " + value.getClass().getSimpleName());
+        return value instanceof Enum<?> constant ?
+            Names.of((Field)Reflection.call(() -> type.getDeclaredField(constant.name())), constant.name()) :
+            List.of(value);
+    }
+
+    private String numberOf(final String name)
+    {
+        final String stored = storedNameOf(name);
+        require(NUMBERS.contains(components.get(name).getType()), name, "must be a number for an order or a range");
+        return stored;
+    }
+
+    private String storedNameOf(final String name)
+    {
+        require(components.containsKey(name), name, "must have @Listed");
+        return Names.of(components.get(name), name).get(0);
+    }
+
+    private void require(final boolean condition, final String name, final String rule)
+    {
+        JsonValues.require(condition, record.getSimpleName() + "." + name, rule);
+    }
+}
