@@ -3319,7 +3319,12 @@ components:
       properties:
         id: {type: string}
         accountId: {type: integer, format: int64}
-        kind: {type: string, description: "timer, offer, send, hook, job, returned or delivery."}
+        owner: {type: string, description: "The key of a shared owner, whose accountId is 0."}
+        kind:
+          type: string
+          description: >-
+            timer, offer, send, hook, job, returned, delivery, question, document, visit, request or purchase.
+        visited: {type: integer, format: int64, description: The accounts that a visit has reached.}
         name: {type: string, description: "The record, the hook or the method."}
         key: {type: string, description: The name of a timer or the id of an offer.}
         otherId: {type: integer, format: int64, description: The sender or the receiver.}

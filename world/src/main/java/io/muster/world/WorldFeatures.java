@@ -331,7 +331,8 @@ public final class WorldFeatures
         {
             missing.removeSoon(change.accountId());
         }
-        return guildFeed.apply(entry);
+        return change.action() != GuildAction.DISBAND ? guildFeed.apply(entry) :
+            services.hooks().onDisbanded(change.guildId()).thenCompose((ignored) -> guildFeed.apply(entry));
     }
 
     private CompletableFuture<?> on(final BanWantedDecoder score)

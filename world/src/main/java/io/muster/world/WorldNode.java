@@ -45,6 +45,8 @@ import io.muster.world.operator.ServicePages;
 import io.muster.world.operator.StorePages;
 import io.muster.world.operator.StreamPages;
 import io.muster.world.operator.WorkPages;
+import io.muster.world.outside.Outside;
+import io.muster.world.outside.OutsideSettings;
 import io.muster.world.service.ServiceEnvironment;
 import io.muster.world.sql.DatabaseUrl;
 import io.muster.world.store.DatabaseStore;
@@ -73,6 +75,7 @@ public final class WorldNode implements Node
     private final AccountSettings accountSettings;
     private final ReadApiSettings readApi;
     private final StreamSettings streamSettings;
+    private final OutsideSettings outsideSettings;
 
     private volatile ReadApiServer readApiServer;
     private volatile DatabaseStore openStore;
@@ -91,6 +94,7 @@ public final class WorldNode implements Node
         accountSettings = new AccountSettings(settings);
         readApi = new ReadApiSettings(settings);
         streamSettings = new StreamSettings(settings);
+        outsideSettings = new OutsideSettings(settings);
     }
 
     public static void main(final String[] args)
@@ -105,6 +109,7 @@ public final class WorldNode implements Node
         final String playEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.playPort));
         final NodeRegistration registration = new NodeRegistration(SlotTable.SLOTS, eventEndpoint, playEndpoint,
             new NodeRegistration.WorldPart());
+        final Outside outside = outsideSettings.open(System::currentTimeMillis, WorldNode::warn);
         final SinkThreads stream = new SinkThreads(streamSettings, node.nodeId, System::currentTimeMillis);
         final DatabaseStore store = resources.add(new DatabaseStore(
             world.store(), stream.outlets(), System::currentTimeMillis, counters, WorldNode::warn, onFailure));
@@ -118,7 +123,8 @@ public final class WorldNode implements Node
         final Accounts accounts = resources.add(
             new Accounts(accountSettings, store, outbox, events, counters, System::currentTimeMillis, WorldNode::warn));
         final WorldFeatures features = new WorldFeatures(outbox, store, accounts.messages(), events,
-            new ServiceEnvironment(node.nodeId, System::currentTimeMillis, new SecureRandom()), WorldNode::warn);
+            new ServiceEnvironment(node.nodeId, System::currentTimeMillis, new SecureRandom(), outside),
+            WorldNode::warn);
         accounts.use(features.services().hooks()).start(onFailure);
         final WorldAgent agent = new WorldAgent(node.nodeId, RunClock.INSTANCE,
             (listener) -> new AeronWorldBackend(

@@ -95,7 +95,7 @@ public final class DevCommand implements MusterCommand
             Project.of(root, work.toAbsolutePath().normalize(), false),
             Map.of("master.strict", "false", "server.backupInterval", "0s",
             "game.workers", "1", "match.queueDir", "", "admin.port", String.valueOf(ports.adminPort() + 1),
-            "mail.url", "print"), System.out, Muster::inOwnJvm);
+            "mail.url", "print", "services.pretendedStore", "true"), System.out, Muster::inOwnJvm);
         NodeProcess.run(options.arguments(null, settings).toArray(String[]::new), (given) -> new DevServer(
             given, options,
             new DevServer.Clients(root.resolve("web"), isPageOff ? 0 : ports.adminPort(), cSharpFolder,

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
     footer = {"  ./muster work list", "  ./muster work cancel ada 1f3a5c7e9b2d40"})
 public final class WorkCommand implements MusterCommand
 {
-    private static final String ACCOUNT = "id, name, e-mail address or external subject; 0 for that of jobs";
+    private static final String ACCOUNT = "id, name, e-mail address or external subject; 0 for jobs and shared owners";
 
     @Spec
     private CommandSpec spec;
@@ -78,7 +78,8 @@ public final class WorkCommand implements MusterCommand
             options.print(page(options, resolve(options, account), after == null ? 0 : after), (page, out) ->
             {
                 WorldText.table(out, page.path("items"), account == null ?
-                    "account=accountId id kind name since=@sinceMs code detail" :
+                    "account=accountId " + (page.findValue("owner") == null ? "" : "owner ") +
+                    "id kind name since=@sinceMs code detail" :
                     "id kind name key other=otherId state due=@dueMs code value");
                 if (page.findValuesAsText("code").contains("CALL_FAILED"))
                 {

@@ -64,6 +64,20 @@ public record HttpCaller(
         }
     }
 
+    /** A reply whose body is above the limit. */
+    public static final class LongReply extends IOException
+    {
+        private static final long serialVersionUID = 1;
+
+        public final int status;
+
+        LongReply(final int status, final int bytesMax)
+        {
+            super("the reply is longer than " + bytesMax + " bytes");
+            this.status = status;
+        }
+    }
+
     /** Returns a client with one timeout, which trusts the authorities of the JVM. */
     public static HttpCaller of(final int timeoutMs)
     {
@@ -99,7 +113,16 @@ public record HttpCaller(
     public HttpReply send(final String url, final Map<String, String> headers, final byte[] bodyOrNull)
         throws IOException
     {
+        return send(bodyOrNull == null ? "GET" : "POST", url, headers, bodyOrNull);
+    }
+
+    /** Sends a request with any method, as above. */
+    public HttpReply send(
+        final String method, final String url, final Map<String, String> headers, final byte[] bodyOrNull)
+        throws IOException
+    {
         final HttpURLConnection connection = open(url);
+        connection.setRequestMethod(method);
         if (replyBytesMax == Integer.MAX_VALUE && url.startsWith("http:"))
         {
             connection.setReadTimeout(replyTimeoutMs == 0 ? 0 : Math.max(ABANDONED_MS, replyTimeoutMs));
@@ -256,7 +279,7 @@ public record HttpCaller(
             {
                 if (length > replyBytesMax - body.size())
                 {
-                    throw new IOException("the reply is longer than " + replyBytesMax + " bytes");
+                    throw new LongReply(status, replyBytesMax);
                 }
                 body.write(part, 0, length);
                 received.addAndGet(length);

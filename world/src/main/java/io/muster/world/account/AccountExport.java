@@ -72,7 +72,8 @@ public final class AccountExport
             return addLedger(store, account.id(), Long.MAX_VALUE, json.putArray("ledger"));
         }).thenApply((isComplete) -> json.put("isLedgerComplete", isComplete))
             .thenCompose((ignored) -> addMessages(store, account.id(), json.putObject("messages")))
-            .thenCompose((ignored) -> addNotices(store, account.id(), json.putArray("notices")))
+            .thenCompose((ignored) -> addTexts(store, account.id(), StoreLimits.NOTICES, json))
+            .thenCompose((ignored) -> addTexts(store, account.id(), StoreLimits.PURCHASES, json))
             .thenCompose((ignored) -> addChannelMessages(store, account.id(), json.putArray("channelMessages")))
             .thenApply((ignored) -> json);
     }
@@ -118,9 +119,11 @@ public final class AccountExport
             .toArray(CompletableFuture<?>[]::new));
     }
 
-    private static CompletableFuture<Void> addNotices(final Store store, final long id, final ArrayNode json)
+    private static CompletableFuture<Void> addTexts(
+        final Store store, final long id, final String list, final ObjectNode export)
     {
-        return addEntries(store, new ListKey(id, StoreLimits.NOTICES), 0, (it) ->
+        final ArrayNode json = export.putArray(list);
+        return addEntries(store, new ListKey(id, list), 0, (it) ->
             json.addObject().put("timeMs", it.timeMs()).put("text", new String(it.contents(), StandardCharsets.UTF_8)));
     }
 

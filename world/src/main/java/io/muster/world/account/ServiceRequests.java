@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 import static io.muster.node.text.PlainJson.JSON;
 
 /** The HTTP requests to one external service. It reports when the service fails, and when it is back. */
-final class ServiceRequests
+public final class ServiceRequests
 {
-    static final String URL_RULE = " must be a URL with https, or with http and a loopback address";
+    public static final String URL_RULE = " must be a URL with https, or with http and a loopback address";
 
     private static final int TIMEOUT_MS = 3_000;
     private static final int REPLY_BYTES_MAX = 256 * 1024;
@@ -45,7 +45,7 @@ final class ServiceRequests
     }
 
     /** True if nobody in the network can read or forge the traffic to a URL. */
-    static boolean isSecure(final String url)
+    public static boolean isSecure(final String url)
     {
         try
         {

@@ -9,6 +9,7 @@ import org.agrona.concurrent.EpochClock;
 import java.text.Normalizer;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,12 @@ record StoredProfiles(AccountDatabase database, EpochClock clock) implements Pro
     {
         final NameKey key = NameKey.ofFolded(NameKey.fold(Normalizer.normalize(name.strip(), Normalizer.Form.NFKC)));
         return read((rows) -> Optional.ofNullable(rows.find(key)).map(this::profileOf));
+    }
+
+    @Override
+    public CompletableFuture<List<Long>> idsAfter(final long accountId, final int idsMax)
+    {
+        return read((rows) -> rows.after(accountId, idsMax).stream().map(AccountRow::id).toList());
     }
 
     private <T> CompletableFuture<T> read(final Function<AccountRows, T> work)

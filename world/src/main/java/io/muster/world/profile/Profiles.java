@@ -38,6 +38,12 @@ public interface Profiles
     /** Returns the profile of the account with a name, in any case. */
     CompletableFuture<Optional<Profile>> byName(String name);
 
+    /** Returns the ids of the accounts that follow an account, or the first ids for 0. Some may be deleted. */
+    default CompletableFuture<List<Long>> idsAfter(final long accountId, final int idsMax)
+    {
+        return CompletableFuture.completedFuture(List.of());
+    }
+
     /** Returns those of some ids whose accounts are deleted or have never existed. */
     default CompletableFuture<List<Long>> missingAmong(final Collection<Long> accountIds)
     {

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** The documents of one owner in {@link StoreLimits#SERVICES}, as a read has found them. */
 record Books(List<Document> documents)
 {
@@ -29,6 +31,20 @@ record Books(List<Document> documents)
 
     /** Exists from the start of a deletion on. */
     static final String CLOSED = "closed";
+
+    /** Has the key of a shared owner. */
+    static final String KEY = "key";
+
+    static Change keyed(final String key)
+    {
+        return Change.put(StoreLimits.SERVICES, KEY, StoreLimits.ANY_VERSION, key.getBytes(UTF_8));
+    }
+
+    /** Returns the key of a shared owner, or an empty text. */
+    String key()
+    {
+        return new String(get(KEY).contents(), UTF_8);
+    }
 
     static Books of(final OwnerState state)
     {
@@ -62,7 +78,7 @@ record Books(List<Document> documents)
 
     static long accountOf(final long owner)
     {
-        return owner == CLUSTER ? 0 : owner;
+        return Owners.isAccount(owner) ? owner : 0;
     }
 
     /** Returns the change that stores an empty document. */

@@ -1,6 +1,7 @@
 package io.muster.world.service;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.Owners;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -11,9 +12,10 @@ import java.util.concurrent.CompletableFuture;
 /** Runs the calls of one owner in their order, and those of different owners side by side. Thread-safe. */
 final class CallLanes
 {
-    /** Calls of all owners, and of one owner. A further call gets RATE_LIMITED, and its sender repeats it. */
+    /** Calls of all owners, of an account and of a shared owner. A further call gets RATE_LIMITED, and is repeated. */
     private static final int CALLS_MAX = 4_096;
     private static final int LANE_CALLS_MAX = 16;
+    private static final int SHARED_LANE_CALLS_MAX = 1_024;
 
     private final Map<Long, Deque<Waiting>> lanes = new HashMap<>();
     private final ServiceParts parts;
@@ -39,7 +41,8 @@ final class CallLanes
             final Deque<Waiting> lane = request.isCheck() ? new ArrayDeque<>() :
                 lanes.getOrDefault(request.owner(), new ArrayDeque<>(2));
             final Waiting same = lane.stream().filter((it) -> it.request.equals(request)).findFirst().orElse(null);
-            if (same != null || calls == CALLS_MAX || lane.size() == LANE_CALLS_MAX)
+            if (same != null || calls == CALLS_MAX ||
+                lane.size() == (Owners.isShared(request.owner()) ? SHARED_LANE_CALLS_MAX : LANE_CALLS_MAX))
             {
                 return same != null ? same.reply : Futures.of(Reply.of(RefusalCode.RATE_LIMITED));
             }

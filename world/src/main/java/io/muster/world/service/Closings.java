@@ -2,6 +2,8 @@ package io.muster.world.service;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
+import io.muster.codecs.world.Owners;
+import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.Commit;
 
 import java.util.List;
@@ -50,7 +52,8 @@ record Closings(ServiceParts parts, Consumer<String> warnings)
             .thenAccept((reply) -> Futures.require(reply.isAway() ? reply.code() : RefusalCode.NONE));
     }
 
-    private CompletableFuture<Void> finish(final long accountId, final List<StoredTask> all)
+    /** Returns the sends that an owner has not used, and does its work for others. */
+    CompletableFuture<Void> finish(final long accountId, final List<StoredTask> all)
     {
         return Futures.each(all, (it) -> it.trigger() == null || it.task().account() == 0 ? Futures.DONE :
             parts.inboxes.giveBack(it.task().account(), accountId, it.task())
@@ -58,7 +61,19 @@ record Closings(ServiceParts parts, Consumer<String> warnings)
             .thenRun(() -> all.stream().filter((it) -> it.trigger() == Trigger.ACCOUNT_DELETED)
             .forEach((hook) -> giveUp(accountId, hook)))
             .thenCompose((ignored) -> Futures.each(all, (it) -> it.trigger() != null || it.isInInbox() ?
-            Futures.DONE : parts.deliveries.deliver(accountId, it.document())));
+            Futures.DONE : deliver(accountId, it)));
+    }
+
+    /** The rounds of work go on with a request or a visit. A guild is erased a day later, so it need not wait. */
+    private CompletableFuture<?> deliver(final long owner, final StoredTask work)
+    {
+        return switch (work.task().kind())
+        {
+            case ASK -> parts.asks.cancel(owner, work);
+            case REQUEST, VISIT -> work.hasFailed() || !Owners.isAccount(owner) ?
+                Futures.DONE : CompletableFuture.failedFuture(new ReadRefusal(RefusalCode.SERVICES_AWAY));
+            default -> parts.deliveries.deliver(owner, work.document());
+        };
     }
 
     private void giveUp(final long accountId, final StoredTask hook)

@@ -163,6 +163,9 @@ final class Deliveries
                 work.callId(),
                 EventType.unlessZero(Books.accountOf(owner)),
                 Task.read(work.text().getBytes(StandardCharsets.UTF_8), JsonNode.class));
+            case GIFT -> parts.gifts.send(owner, work);
+            case LIST -> parts.listings.update(work);
+            case PURCHASE -> parts.purchases.keep(owner, work);
             case RETURNED -> parts.inboxes.giveBack(owner, work.account(), work);
             default -> parts.inboxes.send(owner, work);
         };

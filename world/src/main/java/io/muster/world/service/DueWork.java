@@ -100,6 +100,13 @@ final class DueWork
         return Optional.ofNullable(visited.remove(owner, null) ? null : visited.put(owner, null));
     }
 
+    /** Does the work that has waited for room. */
+    void onDocumentsRemoved(final long owner)
+    {
+        unseated.add(owner);
+        visit(owner);
+    }
+
     /** Does the work that has waited for the documents of a seat. */
     void onSeatEnded(final long accountId)
     {

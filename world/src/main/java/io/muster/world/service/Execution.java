@@ -9,7 +9,6 @@ import io.muster.codecs.world.StoreLimits;
 import io.muster.game.limit.CallRules;
 import io.muster.node.time.RunClock;
 import io.muster.world.link.ReadRefusal;
-import io.muster.world.link.RecordSearch;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.CommitOutcome;
@@ -56,6 +55,8 @@ final class Execution
     private final long beganNs;
 
     private List<Change> unfinished = List.of();
+    /** The question that this execution has stored, or null. */
+    private StoredTask ask;
     private int runs;
     private int runnerId;
     private boolean isUnseated;
@@ -85,6 +86,7 @@ final class Execution
     CompletableFuture<Reply> start()
     {
         return Futures.DONE.thenCompose((ignored) -> read())
+            .thenCompose((it) -> Asks.isPointer(it) ? parts.asks.replyTo(request, it, ask) : Futures.of(it))
             .exceptionally((error) -> Reply.of(ReadRefusal.codeOf(error, RefusalCode.STORE_REJECTED)))
             .thenApply((reply) ->
             {
@@ -159,8 +161,8 @@ final class Execution
             request.trigger() == Trigger.ACCOUNT_CREATED && Books.of(input.state).has(Books.OVERTAKEN);
         return parts.runners.run(request, (requestId) -> (buffer, header) -> input.encode(new RunCallEncoder()
             .wrapAndApplyHeader(buffer, 0, header).requestId(requestId).callId(id)
-            .accountId(Books.accountOf(request.owner())).timeMs(timeMs).nodeId(parts.environment.nodeId())
-            .trigger(request.trigger()), request, key))
+            .accountId(request.owner() == Books.CLUSTER ? 0 : request.owner()).timeMs(timeMs)
+            .nodeId(parts.environment.nodeId()).trigger(request.trigger()), request, key))
             .thenCompose((run) -> onRan(input, isLate ? LateWelcome.keepingDocuments(input, run) : run));
     }
 
@@ -179,7 +181,8 @@ final class Execution
             return run(input);
         }
         return draws.limit() == RefusalCode.NONE ? finish(input, run) :
-            isSeated().thenAccept((is) -> draws.setUnseated(!is)).thenCompose((ignored) -> finish(input, run));
+            parts.people.isSeated(request.owner()).thenAccept((is) -> draws.setUnseated(!is))
+            .thenCompose((ignored) -> finish(input, run));
     }
 
     private CompletableFuture<Reply> finish(final RunInput input, final Run run)
@@ -197,7 +200,7 @@ final class Execution
         return plan.prepare().handle((ignored, error) ->
         {
             reserved.addAll(plan.reserved);
-            return error == null ? commit(plan, run.text()) :
+            return error == null ? commit(plan, plan.shared.receiptOf(run.text())) :
                 onRefused(ReadRefusal.codeOf(error, RefusalCode.WRITE_MALFORMED));
         }).thenCompose(Function.identity());
     }
@@ -217,6 +220,8 @@ final class Execution
                 return Futures.of(freeing(Reply.of(outcome.earlier(), request.digest())));
             }
             parts.deliveries.deliverAfter(request.owner(), unfinished, plan.ready);
+            plan.startWaitingWork();
+            ask = plan.shared.stored(outcome.version());
             return Futures.of(reply);
         });
     }
@@ -230,7 +235,7 @@ final class Execution
         if (code == RefusalCode.DOCUMENT_IN_PLAY &&
             parts.pauses.nowNs() - beganNs < RunClock.INSTANCE.stretch(SEAT_WAIT_NS))
         {
-            return (isUnseated ? Futures.of(false) : isSeated()).thenCompose((isSeated) ->
+            return (isUnseated ? Futures.of(false) : parts.people.isSeated(request.owner())).thenCompose((isSeated) ->
             {
                 isUnseated = !isSeated;
                 return isSeated ? refuse(code, "") : parts.pauses.of(2 * PAUSE_MS).thenCompose((ignored) -> read());
@@ -256,18 +261,12 @@ final class Execution
         return request.work() != null && request.work().collection() == StoreLimits.INBOX;
     }
 
-    private CompletableFuture<Boolean> isSeated()
-    {
-        return parts.outbox.queries()
-            .find(new RecordSearch("users").where("account", request.owner()).columns("instance"))
-            .thenApply((page) -> page.records().stream().anyMatch((it) -> it.path("instance").asLong() != 0))
-            .exceptionally((away) -> true);
-    }
-
     /** Ends without effects. A timer or a hook stays if it may pass later, and a check has nothing to store. */
     private CompletableFuture<Reply> refuse(final RefusalCode code, final String text)
     {
-        final Reply reply = new Reply(code, text, id, false, false);
+        final Reply reply = CallRules.isOfMoney(request.trigger().name()) && !CallRules.mayPass(code.name()) ?
+            new Reply(RefusalCode.CALL_FAILED, "the hook is refused with " + (code + " " + text).strip(), id, false,
+            false) : new Reply(code, text, id, false, false);
         if (runs > 0)
         {
             parts.faults.report(this, reply, runnerId);
@@ -285,7 +284,7 @@ final class Execution
             return Futures.of(freeing(reply));
         }
         // A backend repeats its key until the call passes. So this commit only looks for an earlier reply.
-        final boolean keepsKey = request.trigger() == Trigger.BACKEND ? reply.mayPass() :
+        final boolean keepsKey = request.isOfBackend() ? reply.mayPass() :
             request.trigger() == Trigger.ACCOUNT_DELETED && reply.isAway();
         return commit(keepsKey ? Commit.Reads.IMPOSSIBLE : Commit.Reads.NONE, List.of(), reply).thenCompose((outcome) ->
         {

@@ -2,6 +2,7 @@ package io.muster.world.service;
 
 import io.muster.codecs.CallFaultedEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.Trigger;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -31,7 +32,8 @@ final class FaultReports
         final Request request = call.request;
         final int nodeId = runnerId > 0 ? runnerId : parts.catalog.anyNode();
         if (!reply.isMisfit() && reply.code() != RefusalCode.METHOD_UNKNOWN || request.isCheck() ||
-            Catalog.Method.isCallable(request.trigger()) || nodeId == 0 || !parts.keepsWork())
+            Catalog.Method.isCallable(request.trigger()) ||
+            request.trigger() == Trigger.ASKED || nodeId == 0 || !parts.keepsWork())
         {
             return;
         }

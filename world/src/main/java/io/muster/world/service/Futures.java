@@ -4,6 +4,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.world.link.ReadRefusal;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -51,5 +52,21 @@ final class Futures
     static void requireUnlessDeleted(final RefusalCode code)
     {
         require(code == RefusalCode.OWNER_DELETED ? RefusalCode.NONE : code);
+    }
+
+    /** Runs a step for all items side by side, and returns the results in the order of the items. */
+    static <T, R> CompletableFuture<List<R>> map(final List<T> items, final Function<T, CompletableFuture<R>> step)
+    {
+        final List<CompletableFuture<R>> results = items.stream().map(step).toList();
+        return all(results, (it) -> it).thenApply((ignored) -> results.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** Turns each failure of a read into STORE_AWAY, after which a call is repeated. */
+    static <T> CompletableFuture<T> orAway(final CompletableFuture<T> read)
+    {
+        return read.exceptionally((away) ->
+        {
+            throw new ReadRefusal(RefusalCode.STORE_AWAY);
+        });
     }
 }

@@ -56,6 +56,12 @@ public final class Hooks implements AccountHooks
         return closings.settle(accountId);
     }
 
+    /** Ends the calls of a guild, and returns the documents that it keeps for accounts. */
+    public CompletableFuture<Void> onDisbanded(final long guildId)
+    {
+        return new GuildClosings(parts, closings).settle(guildId);
+    }
+
     public CompletableFuture<Void> on(final FeedEntry entry, final LoginNotedDecoder login)
     {
         return enqueue(Trigger.LOGGED_IN, login.accountId(), idOf(entry), null);

@@ -1,6 +1,7 @@
 package io.muster.world.service;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
@@ -55,7 +56,9 @@ final class Inboxes
      */
     CompletableFuture<Void> giveBack(final long sender, final long receiver, final Task work)
     {
-        return !parts.keepsWork() ? Futures.DONE :
+        // The owner of a purchase has no methods, and a deleted account needs no hook.
+        final boolean hasCalls = Owners.isAccount(sender) || Owners.isShared(sender) || sender == Books.CLUSTER;
+        return !parts.keepsWork() || !hasCalls ? Futures.DONE :
             add(sender, work.as(Task.Sort.RETURNED, -work.id(), receiver)).thenApply((ignored) -> null);
     }
 

@@ -7,6 +7,7 @@ import io.muster.codecs.Trigger;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.game.limit.AccountLimits;
+import io.muster.world.purchase.Sale;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
@@ -42,6 +43,8 @@ final class Plan
     /** The work that can be done at once. */
     final List<Change> ready = new ArrayList<>();
 
+    final SharedEffects shared;
+
     private final List<Task> tasks = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
 
@@ -61,12 +64,15 @@ final class Plan
         this.input = input;
         this.run = run;
         books = Books.of(input.state);
+        shared = new SharedEffects(parts, this, call, books, run);
     }
 
     CompletableFuture<Void> prepare()
     {
         return parts.receivers.check(call.request, run).thenAccept(standings::putAll)
-            .thenCompose((ignored) -> Futures.each(run.effects(), this::add)).thenRun(this::finish);
+            .thenCompose((ignored) ->
+            Futures.each(run.effects(), (it) -> add(it).thenCompose((same) -> shared.add(it))))
+            .thenRun(this::finish);
     }
 
     private CompletableFuture<?> add(final Run.Effect it)
@@ -86,24 +92,63 @@ final class Plan
             case CREATE -> later(Task.Sort.CREATE, 0, Creations.nameOf(it), it.text(), null);
             case SCHEDULE -> replaced.put("t" + it.name(), timerOf(it).put(it.amount(), "t" + it.name()));
             case CANCEL -> replaced.put("t" + it.name(), null);
+            case VISIT -> soon("v", Task.Sort.VISIT, timerOf(it).name(),
+                Task.textOf(new Visits.Progress(0, 0, timerOf(it).text())));
+            case REQUEST -> soon("h", Task.Sort.REQUEST, it.name() + " " + it.text().split(" ")[0], timerOf(it).text());
             default ->
             {
-                return it.kind() == EffectKind.CLAIM ? claim(it) : it.kind() == EffectKind.ACCEPT ? accept(it) :
-                    it.kind() == EffectKind.WITHDRAW ? withdraw(it) : Futures.DONE;
+                return switch (it.kind())
+                {
+                    case CLAIM -> claim(Reservations.nameOf(it.contents()));
+                    case REDEEM -> redeem(it);
+                    case ACCEPT -> accept(it);
+                    case WITHDRAW -> withdraw(it);
+                    default -> Futures.DONE;
+                };
             }
         }
         return Futures.DONE;
     }
 
+    /** Adds work that is due at once and may last. It counts as a timer. The keys sort in the order of the effects. */
+    private void soon(final String letter, final Task.Sort kind, final String name, final String text)
+    {
+        final long id = parts.environment.nextId();
+        final String key = letter + HexFormat.of().toHexDigits((short)replaced.size()) + Long.toHexString(id);
+        replaced.put(key, new Task(kind, id, call.id, call.timeMs, 0, name, text, null, null, 0).put(call.timeMs, key));
+    }
+
+    /** Starts the work that the commit has stored beside {@link #ready}, and the work for which it has made room. */
+    void startWaitingWork()
+    {
+        if (has(EffectKind.DELETE, EffectKind.GIVE) && books.waiting(DueNames.ALARM) != null)
+        {
+            parts.due.onDocumentsRemoved(call.request.owner());
+        }
+        else if (has(EffectKind.VISIT, EffectKind.REQUEST, EffectKind.REDEEM))
+        {
+            parts.due.visit(call.request.owner());
+        }
+    }
+
+    private boolean has(final EffectKind... kinds)
+    {
+        return run.effects().stream().map(Run.Effect::kind).anyMatch(List.of(kinds)::contains);
+    }
+
     private void send(final Run.Effect effect)
     {
+        if (!effect.name().isEmpty())
+        {
+            return;
+        }
         final Task timer = timerOf(effect);
         final boolean arrives = effect.account() == 0 || standings.get(effect.account()).takesMessages();
         laterIf(arrives || parts.keepsWork() && Parcels.mayCarryGoods(call.request, run),
             arrives ? Task.Sort.SEND : Task.Sort.RETURNED, effect, timer.name(), timer.text());
     }
 
-    private Task timerOf(final Run.Effect effect)
+    Task timerOf(final Run.Effect effect)
     {
         final String[] typeAndValue = effect.text().split(" ", 2);
         return Task.run(parts.environment.nextId(), effect.amount(), Trigger.TIMER, typeAndValue[0], typeAndValue[1]);
@@ -118,9 +163,20 @@ final class Plan
             effect.account(), effect.name(), call.label, terms, null, 0).put(effect.amount(), key));
     }
 
-    private CompletableFuture<?> claim(final Run.Effect effect)
+    private CompletableFuture<?> redeem(final Run.Effect effect)
     {
-        final String name = Reservations.nameOf(effect.contents());
+        final Sale sale = Task.read(effect.contents(), Sale.class);
+        final String name = Purchases.claimOf(sale.key());
+        final Task hook =
+            Task.run(parts.environment.nextId(), call.timeMs, Trigger.PURCHASED, "", Purchases.purchaseOf(sale));
+        changes.add(hook.put(StoreLimits.INBOX, call.timeMs, hook.key()));
+        changes.add(Inboxes.alarm(0));
+        return claim(name).thenRun(() -> later(new Task(Task.Sort.PURCHASE, hook.id(), call.id, call.timeMs,
+            Owners.ofService(name), "", effect.text(), null, null, 0)));
+    }
+
+    private CompletableFuture<?> claim(final String name)
+    {
         reserved.add(Owners.ofService(name));
         return parts.reservations.reserveKey(name, call.hold())
             .thenRun(() -> later(Task.Sort.CONFIRM, Owners.ofService(name), name, "", null));
@@ -150,7 +206,7 @@ final class Plan
         });
     }
 
-    private void move(final Map<String, Long> amounts, final int sign)
+    void move(final Map<String, Long> amounts, final int sign)
     {
         amounts.forEach((asset, amount) -> changes.add(Change.move(asset, sign * amount, call.label)));
     }
@@ -164,7 +220,21 @@ final class Plan
         }
     }
 
-    private void later(
+    void later(final Task task)
+    {
+        tasks.add(task);
+    }
+
+    /** Returns the owner that gets the assets or documents for an account. What a shared owner owes survives a ban. */
+    long receiverOf(final long account)
+    {
+        final Receivers.Standing standing = standings.get(account);
+        final long owner = call.request.owner();
+        return standing == Receivers.Standing.OPEN || Owners.isShared(owner) && standing.takesMessages() ?
+            account : owner;
+    }
+
+    void later(
         final Task.Sort kind, final long account, final String name, final String text, final Task.Terms terms)
     {
         tasks.add(new Task(kind, parts.environment.nextId(), call.id, call.timeMs, account, name, text, terms, null,
@@ -177,8 +247,8 @@ final class Plan
         final int others = tasks.size();
         Receivers.transfersOf(run).forEach(this::credit);
         Collections.rotate(tasks, -others);
-        // A creation lasts until the player has its seat, and no other work shall wait for that.
-        tasks.sort(Comparator.comparing((it) -> it.kind() == Task.Sort.CREATE));
+        // No other work shall wait for the seat of a creation, or for the shards of the index.
+        tasks.sort(Comparator.comparing((it) -> it.kind() == Task.Sort.CREATE || it.kind() == Task.Sort.LIST));
         // The names sort in this order, which so holds also if another node does the work.
         tasks.forEach((it) -> ready.add(it.put(call.timeMs + GRACE_MS,
             "w" + HexFormat.of().toHexDigits((short)ready.size()) + Long.toHexString(it.id()))));
@@ -211,7 +281,7 @@ final class Plan
     private void credit(final long account, final SortedMap<String, Long> amounts)
     {
         final String next = amounts.keySet().stream().skip(StoreLimits.CHANGES_MAX).findFirst().orElse(null);
-        later(Task.Sort.CREDIT, standings.get(account) == Receivers.Standing.OPEN ? account : call.request.owner(),
+        later(Task.Sort.CREDIT, receiverOf(account),
             "", call.label, new Task.Terms(next == null ? amounts : amounts.headMap(next), null));
         if (next != null)
         {

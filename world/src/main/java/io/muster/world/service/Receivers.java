@@ -4,7 +4,6 @@ import io.muster.codecs.EffectKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.Owners;
 import io.muster.world.friend.FriendLists;
-import io.muster.world.link.ReadRefusal;
 import io.muster.world.profile.Profiles;
 import io.muster.world.store.Store;
 
@@ -54,7 +53,8 @@ record Receivers(Store store, Profiles profiles)
     CompletableFuture<Map<Long, Standing>> check(final Request request, final Run run)
     {
         final List<Run.Effect> addressed = Stream.of(EffectKind.TRANSFER, EffectKind.OFFER, EffectKind.ACCEPT,
-            EffectKind.SEND, EffectKind.NOTIFY).flatMap((it) -> run.all(it).stream()).toList();
+            EffectKind.SEND, EffectKind.NOTIFY, EffectKind.GIVE).flatMap((it) -> run.all(it).stream())
+            .filter((it) -> it.kind() != EffectKind.GIVE || it.account() != 0).toList();
         final Set<Long> ids = addressed.stream().map(Run.Effect::account).filter((it) -> it != 0)
             .collect(Collectors.toCollection(TreeSet::new));
         final boolean hasCaller = Catalog.Method.isCallable(request.trigger());
@@ -70,7 +70,7 @@ record Receivers(Store store, Profiles profiles)
     {
         final Map<Long, Standing> standings = new ConcurrentHashMap<>(Map.of(0L, Standing.MISSING));
         ids.forEach((id) -> standings.put(id, Standing.MISSING));
-        return ids.isEmpty() ? Futures.of(standings) : orAway(profiles.byIds(ids))
+        return ids.isEmpty() ? Futures.of(standings) : Futures.orAway(profiles.byIds(ids))
             .thenCompose((found) -> Futures.all(found.values(), (it) -> hasBlocked(it.accountId(), owner)
                 .thenAccept((isBlocking) -> standings.put(it.accountId(),
                     isBlocking ? Standing.BLOCKING : it.isBanned() ? Standing.BANNED : Standing.OPEN))))
@@ -93,7 +93,8 @@ record Receivers(Store store, Profiles profiles)
             return Futures.DONE;
         }
         Futures.require(isAccept && standing == Standing.BLOCKING ? RefusalCode.OFFER_UNKNOWN : standing.refusal);
-        return effect.kind() == EffectKind.TRANSFER ? Futures.DONE : hasBlocked(request.owner(), effect.account())
+        return effect.kind() == EffectKind.TRANSFER || effect.kind() == EffectKind.GIVE ? Futures.DONE :
+            hasBlocked(request.owner(), effect.account())
             .thenAccept((isBlocked) -> Futures.require(isBlocked ? RefusalCode.FRIEND_BLOCKED : RefusalCode.NONE));
     }
 
@@ -115,15 +116,7 @@ record Receivers(Store store, Profiles profiles)
     private CompletableFuture<Boolean> hasBlocked(final long blocker, final long other)
     {
         return blocker == other || !Owners.isAccount(blocker) || !Owners.isAccount(other) ?
-            Futures.of(false) : orAway(new FriendLists(store).hasBlocked(blocker, other));
-    }
-
-    private static <T> CompletableFuture<T> orAway(final CompletableFuture<T> read)
-    {
-        return read.exceptionally((away) ->
-        {
-            throw new ReadRefusal(RefusalCode.STORE_AWAY);
-        });
+            Futures.of(false) : Futures.orAway(new FriendLists(store).hasBlocked(blocker, other));
     }
 
     /** Returns the amounts by receiver and asset. */

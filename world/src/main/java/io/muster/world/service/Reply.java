@@ -18,6 +18,9 @@ import java.nio.charset.StandardCharsets;
  */
 public record Reply(RefusalCode code, String text, long callId, boolean changesBalances, boolean isRepeat)
 {
+    /** The reply for work that is over. */
+    static final Reply OVER = of(RefusalCode.NONE);
+
     private static final int HEAD_BYTES = 2 * Long.BYTES + Short.BYTES;
 
     /** Begins a compressed text in a receipt. No UTF-8 has this byte. */

@@ -2,23 +2,27 @@ package io.muster.world.service;
 
 import io.muster.codecs.Trigger;
 import io.muster.codecs.match.TextHash;
+import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
 import io.muster.world.store.NewEntry;
 import io.muster.world.store.Retention;
 
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
  * A call that shall be applied once.
  *
- * @param owner   an account, or {@link Books#CLUSTER}.
+ * @param owner   an account, a shared owner, or {@link Books#CLUSTER}.
  * @param name    as in RunCall.
  * @param list    the list that keeps the first reply, or null.
  * @param receipt the id of the call in that list.
  * @param work    the document of the timer, hook or job, which the call deletes; or null.
  * @param takesParts true if the caller can receive a result that is longer than one message.
+ * @param question   of the trigger ASKED, or null.
  */
 record Request(
     long owner,
@@ -28,8 +32,12 @@ record Request(
     String list,
     long receipt,
     Document work,
-    boolean takesParts)
+    boolean takesParts,
+    Asks.Posed question)
 {
+    /** In the arguments of a timer, separates its value from the response to a request. JSON has no such character. */
+    static final String BEFORE_RESPONSE = "\n";
+
     /** The list with the replies to players. They repeat a call only while they wait for its reply. */
     static final String CALLS = "calls";
 
@@ -49,7 +57,7 @@ record Request(
         final long receipt,
         final Document work)
     {
-        this(owner, trigger, name, arguments, list, receipt, work, trigger == Trigger.BACKEND);
+        this(owner, trigger, name, arguments, list, receipt, work, trigger == Trigger.BACKEND, null);
     }
 
     /** Returns a request that nobody repeats: a check, or a hook with a document of its own. */
@@ -67,6 +75,43 @@ record Request(
     long digest()
     {
         return TextHash.of(name + " " + arguments);
+    }
+
+    /** Returns the arguments as the method gets them. */
+    String value()
+    {
+        return trigger == Trigger.TIMER ? arguments.split(BEFORE_RESPONSE, 2)[0] : arguments;
+    }
+
+    /** Returns the key of a shared owner. */
+    String keyIn(final Books books)
+    {
+        return question != null ? question.key() : books.key();
+    }
+
+    /** Returns by name the facts that a run gets without wanting them. */
+    Map<String, String> factsIn(final Books books)
+    {
+        final Map<String, String> facts = new TreeMap<>();
+        if (Owners.isShared(owner))
+        {
+            facts.put("owner", keyIn(books));
+        }
+        if (question != null)
+        {
+            facts.put("question", question.toFact());
+        }
+        if (value().length() < arguments.length())
+        {
+            facts.put("response", arguments.substring(value().length() + 1));
+        }
+        return facts;
+    }
+
+    /** True if the caller repeats its key until the call passes. */
+    boolean isOfBackend()
+    {
+        return trigger == Trigger.BACKEND || question != null && question.isOfBackend();
     }
 
     int resultBytesMax()

@@ -21,11 +21,12 @@ final class ResultParts
     }
 
     /** Returns the stored reply to a call, without a run. If the receipt is gone, the outcome counts as unknown. */
-    static CompletableFuture<Reply> stored(final Store store, final Request request)
+    static CompletableFuture<Reply> stored(
+        final Store store, final long owner, final String list, final long id, final long digest)
     {
-        return store.find(new ListKey(request.owner(), request.list()), request.receipt()).thenApply((page) ->
+        return store.find(new ListKey(owner, list), id).thenApply((page) ->
             page.entries().isEmpty() ?
-            Reply.of(RefusalCode.STORE_AWAY) : Reply.of(page.entries().get(0).contents(), request.digest()));
+            Reply.of(RefusalCode.STORE_AWAY) : Reply.of(page.entries().get(0).contents(), digest));
     }
 
     /** Returns the ServiceReplied with the result from a byte on. A part ends between two characters. */

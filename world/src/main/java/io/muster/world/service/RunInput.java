@@ -120,6 +120,6 @@ final class RunInput
         final RunCallEncoder.DocumentsEncoder group = message.documentsCount(documents.size());
         documents.forEach((it) -> group.next().collection(it.collection()).version(it.version()).name(it.name())
             .putContents(it.contents(), 0, it.contents().length));
-        return message.name(request.name()).arguments(request.arguments()).putKey(key, 0, key.length).limit();
+        return message.name(request.name()).arguments(request.value()).putKey(key, 0, key.length).limit();
     }
 }

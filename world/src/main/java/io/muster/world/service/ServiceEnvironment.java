@@ -1,6 +1,7 @@
 package io.muster.world.service;
 
 import io.muster.codecs.world.ServiceCalls;
+import io.muster.world.outside.Outside;
 import org.agrona.concurrent.EpochClock;
 
 import java.util.random.RandomGenerator;
@@ -10,8 +11,14 @@ import java.util.random.RandomGenerator;
  *
  * @param secrets draws the ids and the keys of calls, on any thread. Predictable only in tests.
  */
-public record ServiceEnvironment(int nodeId, EpochClock clock, RandomGenerator secrets)
+public record ServiceEnvironment(int nodeId, EpochClock clock, RandomGenerator secrets, Outside outside)
 {
+    /** Creates an environment without hosts and stores. */
+    public ServiceEnvironment(final int nodeId, final EpochClock clock, final RandomGenerator secrets)
+    {
+        this(nodeId, clock, secrets, Outside.NONE);
+    }
+
     /** Returns a new id of a call. It is above the ids of instances, and JSON carries it exactly. */
     long nextId()
     {

@@ -30,11 +30,16 @@ final class ServiceParts
     final Catalog catalog;
     final Runners runners;
     final Receivers receivers;
+    final People people;
     final Reservations reservations;
     final Deliveries deliveries;
     final CallLanes lanes = new CallLanes(this);
     final Inboxes inboxes = new Inboxes(this);
     final Creations creations = new Creations(this);
+    final Asks asks = new Asks(this);
+    final Gifts gifts = new Gifts(this);
+    final Listings listings = new Listings(this);
+    final Purchases purchases = new Purchases(this);
     final DueWork due = new DueWork(this);
     final FailedWork failed = new FailedWork(this);
     final FaultReports faults = new FaultReports(this);
@@ -55,6 +60,7 @@ final class ServiceParts
         catalog = new Catalog(store, outbox);
         runners = new Runners(catalog, outbox, pauses, environment.clock().time());
         receivers = new Receivers(store, profiles);
+        people = new People(this, profiles);
         reservations = new Reservations(store, environment.clock(), pauses);
         deliveries = new Deliveries(this, debts, scores);
     }

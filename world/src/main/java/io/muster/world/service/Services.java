@@ -40,6 +40,7 @@ public final class Services
 
     private final ServiceParts parts;
     private final Jobs jobs;
+    private final RefundPolls refunds;
     private final Hooks hooks;
 
     private boolean isAccepted;
@@ -60,6 +61,7 @@ public final class Services
         parts = new ServiceParts(store, outbox, others.profiles, others.events, others.debts, others.scores,
             environment);
         jobs = new Jobs(parts);
+        refunds = new RefundPolls(parts);
         hooks = new Hooks(parts, new Closings(parts, warnings));
     }
 
@@ -111,6 +113,10 @@ public final class Services
                 parts.due.poll(nowNs);
                 jobs.poll(nowNs);
             }
+            if (isSearcher && parts.outbox.rules().has(Capability.SHARED_OWNERS))
+            {
+                refunds.poll(nowNs);
+            }
         }
         return ended;
     }
@@ -151,9 +157,10 @@ public final class Services
         if (admits(caller))
         {
             final Request request = new Request(caller.accountId(), Trigger.PLAYER, call.method(), call.arguments(),
-                Request.CALLS, receipt, null, call.takesParts() == BooleanType.TRUE);
+                Request.CALLS, receipt, null, call.takesParts() == BooleanType.TRUE, null);
             final int start = request.takesParts() ? Math.max(0, call.start()) : 0;
-            (start == 0 ? parts.lanes.submit(request) : ResultParts.stored(parts.store, request))
+            (start == 0 ? parts.lanes.submit(request) : ResultParts.stored(
+                parts.store, request.owner(), request.list(), request.receipt(), request.digest()))
                 .thenAccept((reply) -> answer(caller, attempt, reply, start));
         }
     }

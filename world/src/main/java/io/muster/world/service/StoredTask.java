@@ -57,7 +57,8 @@ record StoredTask(Document document, Task task)
     /** True if the method has failed, and another release runs now. */
     boolean mayBeFixedBy(final long release)
     {
-        return hasFailed() && task.kind() == Task.Sort.RUN && release != 0 && task.failure().release() != release;
+        return hasFailed() && release != 0 && task.failure().release() != release &&
+            (task.kind() == Task.Sort.RUN || task.kind() == Task.Sort.ASK || task.kind() == Task.Sort.VISIT);
     }
 
     boolean isInInbox()

@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.SortedMap;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 /**
  * Work that must happen after a commit. It is stored with the commit, as a document of its owner, and deleted when
  * it has happened. So it may be done several times, and its receiver recognises the id.
@@ -83,7 +85,23 @@ record Task(
         ALARM,
 
         /** An instance for the owner. The name is the game, and the word party if so; the text is as in the effect. */
-        CREATE
+        CREATE,
+        /** A question to the shared owner in the account. The name is its record, the text an {@link Asks.Posed}. */
+        ASK,
+        /** A document for the account. The name is its collection and its name, the text its contents. */
+        GIFT,
+        /** A GIFT in the inbox of its receiver. The account is its sender, or 0. */
+        ARRIVED,
+        /** Updates the index. The name is the collection and the owner's key, the text the names of the fields. */
+        LIST,
+        /** Becomes a RUN of each account. The text is a {@link Visits.Progress}. */
+        VISIT,
+        /** The name is a host and a record, the text a {@link WebRequests.Outgoing}. */
+        REQUEST,
+        /** Leaves the sale in the text with the account, which is the owner of its key. */
+        PURCHASE,
+        /** At the owner of a sale's key: acknowledges the sale, or passes on its refund. */
+        FOLLOW
     }
 
     /** The two sides of a trade, by asset. */
@@ -125,6 +143,16 @@ record Task(
         {
             throw new UncheckedIOException(ex);
         }
+    }
+
+    static <T> T read(final String json, final Class<T> type)
+    {
+        return read(json.getBytes(UTF_8), type);
+    }
+
+    static String textOf(final Object value)
+    {
+        return new String(bytesOf(value), UTF_8);
     }
 
     static byte[] bytesOf(final Object value)
@@ -170,13 +198,25 @@ record Task(
 
     String key()
     {
+        return keyOf(id);
+    }
+
+    static String keyOf(final long id)
+    {
         return "w" + Long.toHexString(id);
+    }
+
+    /** Returns this work with another text, and without its failures. */
+    Task renewed(final String newText)
+    {
+        return new Task(kind, id, callId, timeMs, account, name, newText, terms, hold, 0);
     }
 
     /** True if the work waits for a time of its own. All other work follows its commit, in the order of the commits. */
     boolean waits()
     {
-        return kind == Sort.RUN || kind == Sort.OFFER || kind == Sort.ALARM;
+        return kind == Sort.RUN || kind == Sort.OFFER || kind == Sort.ALARM || kind == Sort.ASK ||
+            kind == Sort.VISIT || kind == Sort.REQUEST || kind == Sort.FOLLOW;
     }
 
     /** Returns the writer with which this work changes the balances of an account. */

@@ -16,6 +16,7 @@ record TaskFailure(RefusalCode code, String detail, long callId, long sinceMs, l
     /** True if time alone is unlikely to help. Such work is listed for operators, and holds up no other work. */
     static boolean isLasting(final RefusalCode code)
     {
-        return Reply.of(code).isFault() || code == RefusalCode.OWNER_FULL || code == RefusalCode.RECEIVER_UNKNOWN;
+        return Reply.of(code).isFault() || code == RefusalCode.OWNER_FULL || code == RefusalCode.RECEIVER_UNKNOWN ||
+            code == RefusalCode.RECEIPT_UNCHECKED;
     }
 }

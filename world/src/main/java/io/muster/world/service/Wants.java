@@ -64,7 +64,14 @@ final class Wants
         final Set<Long> withBooks = new HashSet<>(names.keySet());
         withBooks.add(StoreLimits.SERVICES);
         return parts.store.read(request.owner(), 0, withBooks, isLarge && !assets.contains("") ? assets : null)
-            .thenApply((state) -> new RunInput(state, names, assets, facts, isLarge));
+            .thenApply((state) -> new RunInput(state, names, assets, Stream.concat(facts.stream(),
+            request.factsIn(Books.of(state)).entrySet().stream().map((it) -> factOf(it.getKey(), it.getValue())))
+            .toList(), isLarge));
+    }
+
+    private static Document factOf(final String name, final String text)
+    {
+        return new Document(StoreLimits.SERVICES, name, 1, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Notes a want. The future fails if a fact cannot be read. */
@@ -73,8 +80,8 @@ final class Wants
         Futures.require(count() < WANTS_MAX ? RefusalCode.NONE : RefusalCode.RATE_LIMITED);
         if (want.collection() == StoreLimits.SERVICES)
         {
-            return new Facts(parts, request.owner()).answer(want.name()).thenAccept((text) ->
-                facts.add(new Document(want.collection(), want.name(), 1, text.getBytes(StandardCharsets.UTF_8))));
+            return new Facts(parts, request.owner()).answer(want.contents().length == 0 ? want.name() : want.text())
+                .thenAccept((text) -> facts.add(factOf(want.name(), text)));
         }
         wanted.add(want);
         if (want.collection() != Keyword.NONE)

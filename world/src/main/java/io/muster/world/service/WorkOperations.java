@@ -46,11 +46,28 @@ public final class WorkOperations
     /** Returns a page of the failed work of all accounts, the oldest first. */
     public CompletableFuture<ObjectNode> failed(final long after, final int limit)
     {
-        return parts.failed.list(after, limit + 1).thenApply((all) ->
-        {
-            final ObjectNode page = pageOf(all.stream().limit(limit).map((it) -> jsonOf(it.owner(), it.work())));
-            return all.size() > limit ? page.put("next", Long.toString(all.get(limit - 1).entry().number())) : page;
-        });
+        return parts.failed.list(after, limit + 1).thenCompose((all) ->
+            Futures.map(all.stream().limit(limit).toList(), this::jsonWithKeyOf).thenApply((items) ->
+            {
+                final ObjectNode page = pageOf(items.stream());
+                return all.size() > limit ? page.put("next", Long.toString(all.get(limit - 1).entry().number())) : page;
+            }));
+    }
+
+    private CompletableFuture<ObjectNode> jsonWithKeyOf(final FailedWork.Listed it)
+    {
+        final ObjectNode json = jsonOf(it.owner(), it.work());
+        return !Owners.isShared(it.owner()) ? Futures.of(json) :
+            Books.read(parts.store, it.owner()).thenApply((books) -> json.put("owner", books.key()));
+    }
+
+    /** The account 0 also stands for each other owner that is no account, if its work has failed. */
+    private CompletableFuture<Long> ownerOf(final long accountId, final String id)
+    {
+        return accountId != 0 ? Futures.of(accountId) : find(Books.CLUSTER, id).thenCompose((own) -> own.isPresent() ?
+            Futures.of(Books.CLUSTER) : parts.failed.list(0, Integer.MAX_VALUE).thenApply((all) -> all.stream()
+            .filter((it) -> !Owners.isAccount(it.owner()) && idOf(it.work()).equals(id))
+            .map(FailedWork.Listed::owner).findFirst().orElse(Books.CLUSTER)));
     }
 
     /** Returns a page of all work of an account, which may be 0. */
@@ -89,6 +106,7 @@ public final class WorkOperations
             {
                 case "hook" -> work.trigger().name();
                 case "delivery" -> task.kind().name();
+                case "request", "document" -> task.name();
                 default -> task.terms() == null ? work.called() : task.text();
             }).put("state", work.hasFailed() ? "failed" : task.delays() > 0 ? "delayed" : "scheduled")
             .put("attempts", task.delays());
@@ -99,6 +117,10 @@ public final class WorkOperations
         if (kind.equals("timer") || kind.equals("offer"))
         {
             json.put("key", work.key().substring(1));
+        }
+        if (kind.equals("visit"))
+        {
+            json.put("visited", Task.read(task.text(), Visits.Progress.class).visited());
         }
         if (Owners.isAccount(task.account()))
         {
@@ -122,7 +144,16 @@ public final class WorkOperations
     {
         if (work.trigger() == null)
         {
-            return work.task().kind() == Task.Sort.OFFER ? "offer" : work.isInInbox() ? "returned" : "delivery";
+            return switch (work.task().kind())
+            {
+                case OFFER -> "offer";
+                case ASK -> "question";
+                case ARRIVED -> "document";
+                case VISIT -> "visit";
+                case REQUEST -> "request";
+                case FOLLOW -> "purchase";
+                default -> work.isInInbox() ? "returned" : "delivery";
+            };
         }
         return work.trigger() == Trigger.JOB ? "job" : work.trigger() != Trigger.TIMER ? "hook" :
             work.isReceived() ? "send" : "timer";
@@ -131,7 +162,11 @@ public final class WorkOperations
     /** Tries work again now. Returned work is applied to its sender. */
     public CompletableFuture<Outcome> retry(final long accountId, final String id)
     {
-        final long owner = Books.ownerOf(accountId);
+        return ownerOf(accountId, id).thenCompose((owner) -> retryAt(owner, id));
+    }
+
+    private CompletableFuture<Outcome> retryAt(final long owner, final String id)
+    {
         return change(owner, id, 1, (work) -> work.task().delays() == 0 && work.dueMs() > parts.nowMs() ?
             Futures.of(Outcome.REFUSED) : replace(owner, work, dueNow(owner, work))
             .thenCompose((ignored) -> parts.due.visit(owner)).thenCompose((ignored) -> find(owner, id))
@@ -146,15 +181,20 @@ public final class WorkOperations
             return List.of(task.credit(owner, task.terms().given()).put(parts.nowMs()));
         }
         return !work.isInInbox() ? List.of(work.put(task, parts.nowMs())) : List.of(Inboxes.alarm(0),
-            work.put(work.trigger() == null ? task.as(Task.Sort.RUN, task.id(), 0) : task, parts.nowMs()));
+            work.put(task.kind() == Task.Sort.RETURNED ? task.as(Task.Sort.RUN, task.id(), 0) : task, parts.nowMs()));
     }
 
-    /** Drops work. An offer is refunded, and a job goes on at its next time. */
+    /** Drops work. An offer or a question is refunded, and a job goes on at its next time. */
     public CompletableFuture<Outcome> cancel(final long accountId, final String id)
     {
-        final long owner = Books.ownerOf(accountId);
+        return ownerOf(accountId, id).thenCompose((owner) -> cancelAt(owner, id));
+    }
+
+    private CompletableFuture<Outcome> cancelAt(final long owner, final String id)
+    {
         return change(owner, id, 1, (work) -> kindOf(work).equals("delivery") ? Futures.of(Outcome.REFUSED) :
             (work.task().kind() == Task.Sort.OFFER ? parts.deliveries.deliver(owner, work.document()) :
+            work.task().kind() == Task.Sort.ASK ? parts.asks.cancel(owner, work) :
             replace(owner, work, successorsOf(work))).thenApply((ignored) -> Outcome.CANCELLED));
     }
 

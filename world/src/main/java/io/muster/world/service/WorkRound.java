@@ -39,7 +39,7 @@ final class WorkRound
     private long alarmMs = StoredTask.NEVER_MS;
     private int untried;
 
-    /** @param isUnseated true if a seat of the owner has just ended. */
+    /** @param isUnseated true if a seat of the owner has just ended, or a call has made room for a document. */
     WorkRound(final ServiceParts parts, final long owner, final boolean isUnseated)
     {
         this.parts = parts;
@@ -93,6 +93,7 @@ final class WorkRound
     private boolean isDue(final StoredTask work, final long nowMs)
     {
         final boolean mayAwaitSeat = work.cause() == RefusalCode.DOCUMENT_IN_PLAY ||
+            work.task().kind() == Task.Sort.ARRIVED ||
             work.cause() == RefusalCode.NONE && work.task().delays() > 0;
         return work.dueMs() <= nowMs || work.isReceived() && work.task().delays() == 0 || work.mayBeFixedBy(release) ||
             isUnseated && mayAwaitSeat;
@@ -120,11 +121,19 @@ final class WorkRound
     /** Returns NONE if the work is over, which it is also after a final refusal. */
     private CompletableFuture<Reply> attempt(final StoredTask work, final byte[] key)
     {
-        final Reply over = Reply.of(RefusalCode.NONE);
+        final Reply over = Reply.OVER;
         if (work.trigger() == null)
         {
-            return work.isInInbox() ? Futures.of(Reply.of(RefusalCode.RECEIVER_UNKNOWN)) :
-                parts.deliveries.deliver(owner, work.document()).thenApply((ignored) -> over);
+            return switch (work.task().kind())
+            {
+                case ASK -> parts.asks.resume(owner, work);
+                case ARRIVED -> parts.gifts.unpack(owner, work);
+                case VISIT -> new Visits(parts).step(owner, work);
+                case REQUEST -> new WebRequests(parts).start(owner, work);
+                case FOLLOW -> parts.purchases.follow(owner, work);
+                default -> work.isInInbox() ? Futures.of(Reply.of(RefusalCode.RECEIVER_UNKNOWN)) :
+                    parts.deliveries.deliver(owner, work.document()).thenApply((ignored) -> over);
+            };
         }
         if (work.trigger() == Trigger.JOB && work.task().delays() == 0 && parts.catalog.isKnown() &&
             parts.catalog.find(Trigger.JOB, work.called()) == null)

@@ -78,7 +78,7 @@ final class CommitOperation extends Operation<CommitOutcome>
         {
             result = append.result.code() != RefusalCode.NONE ? CommitOutcome.refused(append.result.code()) :
                 new CommitOutcome(RefusalCode.NONE, append.result.entries().get(0).contents(), rows.head.entries(),
-                rows.head.holder().isHeld(), false);
+                rows.head.holder().isHeld(), false, 0);
             return null;
         }
         if (formCode != RefusalCode.NONE || !areReadsUnchanged(rows))
@@ -102,7 +102,7 @@ final class CommitOperation extends Operation<CommitOutcome>
         }
         final OwnerChanges changes = draft.changes(isOfSeat ? holder.overtaken() : holder, null);
         result = new CommitOutcome(RefusalCode.NONE, null, changes.head().entries(), holder.isHeld(),
-            !isOfSeat && HeldCollections.watchesAny(rows, changed));
+            !isOfSeat && HeldCollections.watchesAny(rows, changed), draft.storedVersion());
         return new OwnerChanges(changes.head(), null, changes.documents(), changes.balances(), changes.entries(),
             receipt);
     }

@@ -11,11 +11,13 @@ import io.muster.codecs.RefusalCode;
  * @param entry   the last entry of the ledger.
  * @param isHeld  true if a seat has loaded the owner, or if that is not known.
  * @param isWatched true if the commit has changed a collection that the present seat has loaded read-only.
+ * @param version of the documents that the commit has stored, or 0.
  */
-public record CommitOutcome(RefusalCode code, byte[] earlier, long entry, boolean isHeld, boolean isWatched)
+public record CommitOutcome(
+    RefusalCode code, byte[] earlier, long entry, boolean isHeld, boolean isWatched, long version)
 {
     public static CommitOutcome refused(final RefusalCode code)
     {
-        return new CommitOutcome(code, null, 0, true, false);
+        return new CommitOutcome(code, null, 0, true, false, 0);
     }
 }

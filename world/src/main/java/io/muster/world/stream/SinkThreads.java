@@ -67,9 +67,10 @@ public final class SinkThreads implements EventIntake, AutoCloseable
     private static String ledgerEvent(final long owner, final LedgerEntry entry)
     {
         final long guildId = Owners.guildIdOf(owner);
-        final String key = guildId == 0 ? "account/" + owner : "guild/" + guildId;
+        final boolean isShared = Owners.isShared(owner);
+        final String key = guildId != 0 ? "guild/" + guildId : (isShared ? "shared/" : "account/") + owner;
         return new CloudEvent("/muster/ledger/" + key, entry.entry(), entry.timeMs(), EventType.LEDGER_POSTED, key,
-            EventType.LEDGER_POSTED.data(guildId == 0 ? owner : null, EventType.unlessZero(guildId), entry.entry(),
+            EventType.LEDGER_POSTED.data(isShared ? null : owner, EventType.unlessZero(guildId), entry.entry(),
                 entry.asset(), entry.delta(), entry.balance(), entry.counterAccount(), entry.reason(),
                 EventType.unlessZero(Math.max(0, entry.instanceId())), EventType.unlessZero(entry.callId())), true)
             .toJson();

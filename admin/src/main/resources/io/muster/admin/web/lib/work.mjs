@@ -23,7 +23,7 @@ function actionsOf(row)
 
 const COLUMNS = [
     ['Work', row => html`${quiet(row.kind)} ${row.name} ${row.otherId > 0 &&
-        [row.kind === 'send' ? 'from ' : 'to ', accountLink(row.otherId)]}`, 'text'],
+        [/send|document/.test(row.kind) ? 'from ' : 'to ', accountLink(row.otherId)]}`, 'text'],
     ['Value', valueOf, 'text'],
     ['State', row => html`${state(row.code ?? row.state, COLOURS[row.state])} ${quiet(row.detail ?? '')}`, 'text'],
     ['Due', row => row.dueMs ? when(row.dueMs, false) : '–', 'p2'],
@@ -42,7 +42,7 @@ export const workPanel = (id, heading = 'Timers, offers and failed work') =>
     listPanel(heading, `/v1/accounts/${id}/work`, 'afterWork', COLUMNS);
 
 export const failedWorkPanel = () => listPanel('Failed work', '/v1/services/failed-work', 'afterFailed',
-    [['Account', row => accountLink(row.accountId)], ...COLUMNS]);
+    [['Account', row => row.owner ? playerText(row.owner) : accountLink(row.accountId)], ...COLUMNS]);
 
 const changing = (verb, questionOf) => asking(ids =>
 {

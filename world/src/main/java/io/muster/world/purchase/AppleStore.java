@@ -1,0 +1,141 @@
+package io.muster.world.purchase;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.muster.game.purchase.AppStore;
+import io.muster.node.status.HttpCaller.HttpReply;
+import org.agrona.concurrent.EpochClock;
+
+import java.io.IOException;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/** The App Store Server API. A proof is the id of a transaction. */
+public final class AppleStore implements Seller
+{
+    /** The store keeps its notifications for 180 days, and those of the sandbox for 30 days. */
+    private static final long KEPT_MS = TimeUnit.DAYS.toMillis(179);
+    private static final long SANDBOX_KEPT_MS = TimeUnit.DAYS.toMillis(29);
+    private static final String REVERSED = "REFUND_REVERSED";
+
+    private final AppleApp app;
+    private final PrivateKey key;
+    private final AppleSignatures signatures;
+    private final boolean acceptsSandbox;
+    private final EpochClock clock;
+
+    /** An entry of the operator's file. The URLs are null unless a test has a store of its own. */
+    public record AppleApp(
+        String bundleId, String issuerId, String keyId, String keyFile, String rootFile, String url, String sandboxUrl)
+    {
+        public AppleApp
+        {
+            url = Objects.requireNonNullElse(url, "https://api.storekit.apple.com");
+            sandboxUrl = Objects.requireNonNullElse(sandboxUrl, "https://api.storekit-sandbox.apple.com");
+        }
+    }
+
+    /** @throws IllegalArgumentException if the key is unusable. */
+    public AppleStore(
+        final AppleApp app, final String key, final X509Certificate root, final boolean acceptsSandbox,
+        final EpochClock clock)
+    {
+        this.app = app;
+        this.key = StoreApi.keyOf("EC", key);
+        this.acceptsSandbox = acceptsSandbox;
+        this.clock = clock;
+        signatures = new AppleSignatures(root);
+    }
+
+    /** The API of production answers 401 until the first release of an app, so the sandbox is asked then too. */
+    @Override
+    public Sale verify(final String proof) throws IOException
+    {
+        InvalidReceipt.unless(proof.matches("[0-9]{1,32}"), "the proof is not the id of a transaction");
+        final HttpReply live = send(false, "transactions/" + proof, null);
+        final HttpReply tested =
+            StoreApi.isUnknown(live) || live.status() == 401 ? send(true, "transactions/" + proof, null) : live;
+        final HttpReply reply = tested.isOk() || acceptsSandbox && live.status() != 401 ? tested : live;
+        InvalidReceipt.unless(!StoreApi.isUnknown(reply), "the App Store has no such transaction");
+        final JsonNode it = signatures.open(StoreApi.jsonOf(reply).path("signedTransactionInfo").asText());
+        final boolean isSandbox = !it.path("environment").asText().equals("Production");
+        InvalidReceipt.unless(it.path("bundleId").asText().equals(app.bundleId), "the purchase is of another app");
+        InvalidReceipt.unless(acceptsSandbox || !isSandbox, "the purchase is of the sandbox");
+        InvalidReceipt.unless(!it.hasNonNull("revocationDate"), "the purchase is refunded");
+        return new Sale(AppStore.APPLE, idOf(it), it.path("productId").asText(), it.path("quantity").asInt(1),
+            isSandbox, keyOf(it), proof, it.path("appAccountToken").asText(""));
+    }
+
+    /** Each restoration of a lasting product may be a transaction of its own. */
+    private static String idOf(final JsonNode transaction)
+    {
+        return transaction.path(transaction.path("type").asText().equals("Non-Consumable") ?
+            "originalTransactionId" : "transactionId").asText();
+    }
+
+    private static String keyOf(final JsonNode transaction)
+    {
+        return AppStore.APPLE + " " + transaction.path("environment").asText() + " " + idOf(transaction);
+    }
+
+    @Override
+    public void acknowledge(final Sale sale) throws IOException
+    {
+        final HttpReply reply = send(sale.isSandbox(), "transactions/" + sale.proof() + "/finish", "");
+        if (!StoreApi.isUnknown(reply))
+        {
+            StoreApi.jsonOf(reply);
+        }
+    }
+
+    @Override
+    public List<Refund> refundsSince(final long sinceMs) throws IOException
+    {
+        final List<Refund> refunds = new ArrayList<>();
+        for (final String type : List.of("REFUND", "REVOKE", REVERSED))
+        {
+            if (acceptsSandbox)
+            {
+                addRefunds(true, type, Math.max(sinceMs, clock.time() - SANDBOX_KEPT_MS), refunds);
+            }
+            addRefunds(false, type, Math.max(sinceMs, clock.time() - KEPT_MS), refunds);
+        }
+        return refunds;
+    }
+
+    private void addRefunds(final boolean isSandbox, final String type, final long sinceMs, final List<Refund> refunds)
+        throws IOException
+    {
+        final String search = StoreApi.JSON.createObjectNode().put("startDate", sinceMs).put("endDate", clock.time())
+            .put("notificationType", type).toString();
+        for (String query = ""; query != null;)
+        {
+            final HttpReply reply = send(isSandbox, "notifications/history" + query, search);
+            // The sandbox has accepted the key, so the app is not released yet.
+            if (reply.status() == 401 && acceptsSandbox && !isSandbox)
+            {
+                return;
+            }
+            final JsonNode page = StoreApi.jsonOf(reply);
+            for (final JsonNode item : page.path("notificationHistory"))
+            {
+                final JsonNode notice = signatures.open(item.path("signedPayload").asText());
+                refunds.add(new Refund(keyOf(signatures.open(notice.at("/data/signedTransactionInfo").asText())),
+                    notice.path("signedDate").asLong(), type.equals(REVERSED)));
+            }
+            query = page.path("hasMore").asBoolean() ?
+                "?paginationToken=" + StoreApi.encoded(page.path("paginationToken").asText()) : null;
+        }
+    }
+
+    private HttpReply send(final boolean isSandbox, final String path, final String body) throws IOException
+    {
+        return StoreApi.send((isSandbox ? app.sandboxUrl : app.url) + "/inApps/v1/" + path,
+            StoreApi.tokenOf(key, app.keyId, new JWTClaimsSet.Builder().issuer(app.issuerId)
+            .audience("appstoreconnect-v1").claim("bid", app.bundleId), clock.time()), body);
+    }
+}

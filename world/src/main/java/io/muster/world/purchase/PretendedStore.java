@@ -1,0 +1,36 @@
+package io.muster.world.purchase;
+
+import io.muster.game.limit.CallRules;
+import io.muster.game.purchase.AppStore;
+
+import java.util.List;
+
+/** The store of a developer, which sells everything for nothing. */
+public final class PretendedStore implements Seller
+{
+    @Override
+    public Sale verify(final String proof)
+    {
+        final String product = CallRules.pretendedProductOf(proof);
+        InvalidReceipt.unless(product != null, "a pretended proof is a product, a slash and an id");
+        return new Sale(AppStore.PRETENDED, proof, product, 1, true, keyOf(proof), proof, "");
+    }
+
+    /** Returns the key of a sale. */
+    public static String keyOf(final String proof)
+    {
+        return AppStore.PRETENDED + " " + proof;
+    }
+
+    @Override
+    public void acknowledge(final Sale sale)
+    {
+        // Nobody waits for it.
+    }
+
+    @Override
+    public List<Refund> refundsSince(final long sinceMs)
+    {
+        return List.of();
+    }
+}

@@ -1,0 +1,105 @@
+package io.muster.world.purchase;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import io.muster.node.status.HttpCaller;
+import io.muster.node.status.HttpCaller.HttpReply;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.interfaces.ECPrivateKey;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
+import java.util.Date;
+import java.util.Map;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** What the APIs of the stores have in common: JSON over HTTP, and signed tokens. */
+final class StoreApi
+{
+    static final ObjectMapper JSON = new ObjectMapper();
+    static final int TOKEN_LIFE_S = 300;
+
+    private static final HttpCaller HTTP = HttpCaller.of(4_000).withReplyBytesMax(4 << 20);
+
+    private StoreApi()
+    {
+    }
+
+    /** @param bodyOrNull the JSON of a POST. */
+    static HttpReply send(final String url, final String token, final String bodyOrNull) throws IOException
+    {
+        return HTTP.send(url, Map.of("Authorization", "Bearer " + token, "Content-Type", "application/json"),
+            bodyOrNull == null ? null : bodyOrNull.getBytes(UTF_8));
+    }
+
+    static HttpReply sendForm(final String url, final String form) throws IOException
+    {
+        return HTTP.send(url, Map.of("Content-Type", "application/x-www-form-urlencoded"), form.getBytes(UTF_8));
+    }
+
+    static JsonNode jsonOf(final HttpReply reply) throws IOException
+    {
+        if (reply.status() / 100 != 2)
+        {
+            throw new IOException("the status is " + reply.status() +
+                (reply.status() == 401 || reply.status() == 403 ? "; check the key and its permissions" : ""));
+        }
+        return JSON.readTree(reply.body());
+    }
+
+    /** True if the store knows nothing by the id in the request. */
+    static boolean isUnknown(final HttpReply reply)
+    {
+        return reply.status() == 400 || reply.status() == 404 || reply.status() == 410;
+    }
+
+    static String encoded(final String text)
+    {
+        return URLEncoder.encode(text, UTF_8);
+    }
+
+    /** @throws IllegalArgumentException unless the text is a key in PKCS #8 and PEM. */
+    static PrivateKey keyOf(final String algorithm, final String pem)
+    {
+        try
+        {
+            return KeyFactory.getInstance(algorithm).generatePrivate(
+                new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", ""))));
+        }
+        catch (final GeneralSecurityException | IllegalArgumentException ex)
+        {
+            throw new IllegalArgumentException("there is no private key for " + algorithm + " in PEM", ex);
+        }
+    }
+
+    static String tokenOf(final PrivateKey key, final String keyId, final JWTClaimsSet.Builder claims, final long nowMs)
+        throws IOException
+    {
+        final SignedJWT token = new SignedJWT(
+            new JWSHeader.Builder(key instanceof ECPrivateKey ? JWSAlgorithm.ES256 : JWSAlgorithm.RS256)
+            .type(JOSEObjectType.JWT).keyID(keyId).build(),
+            claims.issueTime(new Date(nowMs)).expirationTime(new Date(nowMs + 1_000L * TOKEN_LIFE_S)).build());
+        try
+        {
+            token.sign(key instanceof ECPrivateKey curved ? new ECDSASigner(curved) : new RSASSASigner(key));
+            return token.serialize();
+        }
+        catch (final JOSEException ex)
+        {
+            throw new IOException("the key cannot sign", ex);
+        }
+    }
+}

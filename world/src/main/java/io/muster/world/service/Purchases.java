@@ -1,0 +1,193 @@
+package io.muster.world.service;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.Trigger;
+import io.muster.codecs.world.Owners;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.game.limit.CallRules;
+import io.muster.game.purchase.AppStore;
+import io.muster.node.limit.KeyedRateLimit;
+import io.muster.node.limit.RateLimit;
+import io.muster.world.purchase.InvalidReceipt;
+import io.muster.world.purchase.PretendedStore;
+import io.muster.world.purchase.Sale;
+import io.muster.world.purchase.Seller;
+import io.muster.world.purchase.Sellers;
+import io.muster.world.store.Change;
+import io.muster.world.store.Commit;
+import io.muster.world.store.Document;
+import io.muster.world.store.ListKey;
+import io.muster.world.store.NewEntry;
+import io.muster.world.store.Retention;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * Takes a purchase from its verification to its acknowledgement, and to a refund. Thread-safe.
+ * <p>
+ * The commit that redeems a purchase claims its key, and stores its hook. The owner of that key then keeps the buyer,
+ * and the store's latest word on a refund. Each change of either leaves a task there, which waits for the last hook.
+ */
+final class Purchases
+{
+    private static final String BOUGHT = "purchase";
+    private static final String REFUND = "refund";
+    private static final Retention OF_ACCOUNT = new Retention(100_000, Retention.FOR_EVER);
+    /** After so many delays, operators see an acknowledgement that fails. */
+    private static final int QUIET_DELAYS_MAX = 8;
+
+    /** The stores limit the requests of an app, so a player with invented receipts must not use them up. */
+    private final KeyedRateLimit checks = new KeyedRateLimit(RateLimit.of(10, Duration.ofMinutes(1), 50), 65_536);
+    private final ServiceParts parts;
+
+    /** @param hookId of the last hook. @param isRefunded what that hook has told the account. */
+    private record Bought(long accountId, Sale sale, long hookId, boolean isRefunded)
+    {
+    }
+
+    Purchases(final ServiceParts parts)
+    {
+        this.parts = parts;
+    }
+
+    /** Returns the name of the document that claims a sale. No key of {@code Call.claim} has such a name. */
+    static String claimOf(final String key)
+    {
+        return Reservations.nameOf(key.getBytes(UTF_8)).replace("key ", "buy ");
+    }
+
+    /** Returns the argument of a hook. */
+    static String purchaseOf(final Sale sale)
+    {
+        return Task.JSON.<ObjectNode>valueToTree(sale).remove(List.of("key", "proof", "buyer")).toString();
+    }
+
+    /** Returns a {@link Sale}, or a code with its detail. */
+    CompletableFuture<Object> verdictOn(final long accountId, final AppStore store, final String proof)
+    {
+        final Sellers sellers = parts.environment.outside().sellers();
+        if (store == AppStore.PRETENDED && !sellers.stores().contains(store))
+        {
+            return Futures.of(refusal(RefusalCode.RECEIPT_INVALID, "this server has no pretended store"));
+        }
+        if (store == AppStore.PRETENDED && CallRules.pretendedRefundOf(proof) != null)
+        {
+            return note(new Seller.Refund(PretendedStore.keyOf(CallRules.pretendedRefundOf(proof)), 1, false))
+                .thenApply((ignored) -> refusal(RefusalCode.RECEIPT_INVALID, "the purchase is refunded"));
+        }
+        if (store != AppStore.PRETENDED && !mayCheck(accountId))
+        {
+            return Futures.of(refusal(RefusalCode.RECEIPT_UNCHECKED, "the account has sent too many receipts"));
+        }
+        return sellers.ask(store, (seller) -> seller.verify(proof)).handle((sale, error) -> error != null ?
+            refusal(error.getCause() instanceof InvalidReceipt ? RefusalCode.RECEIPT_INVALID :
+            RefusalCode.RECEIPT_UNCHECKED, error.getCause() instanceof InvalidReceipt it ? it.getMessage() : "") :
+            sale.buyer().isEmpty() || sale.buyer().equalsIgnoreCase(CallRules.purchaseTokenOf(accountId)) ? sale :
+            refusal(RefusalCode.RECEIPT_INVALID, "the purchase is of another account"));
+    }
+
+    private synchronized boolean mayCheck(final long accountId)
+    {
+        return checks.tryTake(accountId, parts.pauses.nowNs()) == 0;
+    }
+
+    private static Object refusal(final RefusalCode code, final String detail)
+    {
+        return Map.of("code", code.name(), "detail", detail);
+    }
+
+    /** Does the task of a redeemed purchase, which has the id of its hook. */
+    CompletableFuture<Void> keep(final long accountId, final Task purchase)
+    {
+        final Sale sale = Task.read(purchase.text(), Sale.class);
+        return parts.store.append(new ListKey(accountId, StoreLimits.PURCHASES), OF_ACCOUNT,
+            List.of(new NewEntry(purchase.id(), purchaseOf(sale).getBytes(UTF_8))))
+            .thenAccept((outcome) -> Futures.requireUnlessDeleted(outcome.code()))
+            .thenCompose((ignored) -> change(purchase.account(), Change.put(StoreLimits.SERVICES, BOUGHT,
+            StoreLimits.ABSENT, Task.bytesOf(new Bought(accountId, sale, purchase.id(), false)))))
+            .thenAccept((code) -> Futures.require(code == RefusalCode.VERSION_CONFLICT ? RefusalCode.NONE : code));
+    }
+
+    /** Notes what a store says, unless it has said something later. Nobody may have redeemed the purchase yet. */
+    CompletableFuture<Void> note(final Seller.Refund refund)
+    {
+        final long owner = Owners.ofService(claimOf(refund.key()));
+        return Books.read(parts.store, owner).thenCompose((books) ->
+            books.has(REFUND) && refundIn(books).timeMs() >= refund.timeMs() ? Futures.DONE : change(owner,
+            Change.put(StoreLimits.SERVICES, REFUND, books.get(REFUND).version(), Task.bytesOf(refund)))
+            .thenAccept(Futures::require));
+    }
+
+    private static Seller.Refund refundIn(final Books books)
+    {
+        return Task.read(books.get(REFUND).contents(), Seller.Refund.class);
+    }
+
+    private CompletableFuture<RefusalCode> change(final long owner, final Change change)
+    {
+        final Task follow =
+            new Task(Task.Sort.FOLLOW, parts.environment.nextId(), 0, parts.nowMs(), 0, "", "", null, null, 0);
+        return parts.store.commit(Commit.of(owner, change, follow.put(parts.nowMs()))).thenApply((outcome) ->
+        {
+            parts.due.visit(owner);
+            return outcome.code();
+        });
+    }
+
+    /** Does the task that follows a change. @return NONE if the task is over. */
+    CompletableFuture<Reply> follow(final long owner, final StoredTask work)
+    {
+        return Books.read(parts.store, owner).thenCompose((books) ->
+        {
+            if (!books.has(BOUGHT))
+            {
+                return end(owner, work);
+            }
+            final Bought bought = Task.read(books.get(BOUGHT).contents(), Bought.class);
+            final boolean isRefunded = books.has(REFUND) && !refundIn(books).isReversed();
+            return Books.readWithInbox(parts.store, bought.accountId).thenCompose((account) ->
+                !parts.catalog.isKnown() || account.work().stream().anyMatch((it) -> it.task().id() == bought.hookId &&
+                it.trigger() != null) ? Futures.of(Reply.of(RefusalCode.SERVICES_AWAY)) :
+                isRefunded != bought.isRefunded && (!isRefunded || parts.catalog.has(Trigger.REFUNDED)) ?
+                tell(owner, work, books.get(BOUGHT), bought) :
+                isRefunded ? end(owner, work) : acknowledge(owner, work, bought.sale));
+        });
+    }
+
+    /** The reversal of a refund is a purchase again. */
+    private CompletableFuture<Reply> tell(
+        final long owner, final StoredTask work, final Document document, final Bought bought)
+    {
+        final Task hook = Task.run(parts.environment.nextId(), parts.nowMs(),
+            bought.isRefunded ? Trigger.PURCHASED : Trigger.REFUNDED, "", purchaseOf(bought.sale));
+        final Change send = hook.as(Task.Sort.SEND, hook.id(), bought.accountId).put(parts.nowMs() + Plan.GRACE_MS);
+        return parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()), send,
+            Change.put(StoreLimits.SERVICES, BOUGHT, document.version(),
+            Task.bytesOf(new Bought(bought.accountId, bought.sale, hook.id(), !bought.isRefunded)))))
+            .thenCompose((ignored) -> parts.deliveries.deliverAll(owner, List.of(send)))
+            .thenApply((ignored) -> Reply.OVER);
+    }
+
+    private CompletableFuture<Reply> acknowledge(final long owner, final StoredTask work, final Sale sale)
+    {
+        return sale.store() == AppStore.PRETENDED ? end(owner, work) :
+            parts.environment.outside().sellers().ask(sale.store(), (seller) ->
+            {
+                seller.acknowledge(sale);
+                return true;
+            }).exceptionally((away) -> false).thenCompose((isDone) -> isDone ? end(owner, work) : Futures.of(new Reply(
+            work.task().delays() < QUIET_DELAYS_MAX ? RefusalCode.STORE_AWAY : RefusalCode.RECEIPT_UNCHECKED,
+            sale.store() + " has not taken the acknowledgement of " + sale.id(), 0, false, false)));
+    }
+
+    private CompletableFuture<Reply> end(final long owner, final StoredTask work)
+    {
+        return parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()))).thenApply((it) -> Reply.OVER);
+    }
+}
