@@ -7,6 +7,8 @@ const TOAST_MS = 5_000;
 /** The sentences for the codes that a player can cause. */
 const SENTENCES: Record<string, string> = {
     BALANCE_TOO_LOW: 'You need more gold for that.',
+    BAD_BID: 'A bid must be above the last bid, and a price above 0.',
+    GONE: 'That rune is gone.',
     SOLD_OUT: 'The smith has nothing better.',
     TICKET_CANCELLED: 'The search has ended.'
 };

@@ -2,6 +2,7 @@
 
 import type { Client, Score } from '@muster/client';
 import { paint, type Art } from './art.js';
+import { AuctionHouse } from './auctions.js';
 import { button, make, render, toast } from './dom.js';
 import { BOONS, ROLES, type Role } from './figures.js';
 import { Camp } from './generated/services.js';
@@ -11,8 +12,10 @@ import { DEPTHS } from './scenery.js';
 import { play } from './sound.js';
 import type { TownRoom } from './town.js';
 
-export const PANELS = { shrine: 'Heroes', smith: 'Smith', ranks: 'Ranks', gate: 'Dungeon' };
+export const PANELS = { shrine: 'Heroes', smith: 'Smith', auctions: 'Auctions', ranks: 'Ranks', gate: 'Dungeon' };
 export type Panel = keyof typeof PANELS;
+
+type Prices = { levels: number[], treasureMap: number, rune: number };
 
 const DEPTH_MAX = 50;
 const UPGRADES = [
@@ -28,12 +31,14 @@ export function card(tag: string, act: () => unknown, art: Art, title: string, .
 export class Panels {
     #open?: Panel;
     #depth?: number;
-    #prices?: { levels: number[], treasureMap: number };
+    #prices?: Prices;
     #ranks?: Score[];
     #isGuest = false;
+    readonly #auctions: AuctionHouse;
 
     constructor(private readonly client: Client, private readonly room: TownRoom) {
-        client.config<{ levels: number[], treasureMap: number }>(town, 'prices').then(it => this.#prices = it, toast);
+        this.#auctions = new AuctionHouse(client);
+        client.config<Prices>(town, 'prices').then(it => this.#prices = it, toast);
     }
 
     get open(): Panel | undefined {
@@ -49,6 +54,8 @@ export class Panels {
                 .then(([top, own]) =>
                     this.#ranks = [...top.entries, ...own?.entries.filter(it => it.rank > top.entries.length) ?? []])
                 .catch(toast);
+        } else if (panel === 'auctions') {
+            this.#auctions.load().catch(toast);
         } else if (panel === 'shrine') {
             account.describe().then(it => this.#isGuest = it.credentials.every(({ kind }) => kind !== 'EMAIL'), toast);
         }
@@ -57,11 +64,12 @@ export class Panels {
     show(own: Citizen, gold: number): void {
         const { client } = this;
         const values = [this.#open, own.gear, own.deepest, gold, this.#depth, this.#prices, this.#ranks, this.#isGuest,
-            leads(client), client.party.current?.members.length];
+            leads(client), client.party.current?.members.length, this.#auctions.seen];
         render('panel', values, () => !this.#open ? [] : [
             button('.close', () => this.open = undefined, '×'),
             ...{
                 shrine: () => this.#shrine(own), smith: () => this.#smith(own, gold),
+                auctions: () => this.#auctions.build(gold, this.#prices?.rune),
                 ranks: () => this.#rankList(), gate: () => this.#gate(own, gold)
             }[this.#open]()]);
     }

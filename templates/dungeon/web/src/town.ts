@@ -30,6 +30,7 @@ export function drawSquare(): void {
     put('anvil', 'smith', 12, 2);
     put('shrine', 'shrine', 0, Math.round(Math.sin(scene.nowMs / 400)));
     put('board', 'ranks');
+    put('board', 'auctions');
     scene.draw('fountain', MAP.spots('fountain')[0], { scaleX: 3, anchorY: 0.9 });
     put('lamp', 'lamp');
     MAP.spots('lamp').forEach(({ x, y }) => {
@@ -67,7 +68,8 @@ export function playTown(client: Client, room: TownRoom): () => void {
         const own = predict();
         drawSquare();
         PLACES.forEach(({ x, y, panel }) =>
-            scene.label(PANELS[panel], { x, y: y - (panel === 'gate' ? 84 : panel === 'ranks' ? 22 : 52) }, 'sign'));
+            scene.label(PANELS[panel], { x, y: y - (panel === 'gate' ? 84 : /ranks|auctions/.test(panel) ? 22 : 52) },
+                'sign'));
         room.state.citizens.forEach((citizen, seat) => {
             const isOwn = own !== undefined && seat === room.seat;
             const figure = isOwn ? figures.of(seat).moveTo(own, elapsedMs) :

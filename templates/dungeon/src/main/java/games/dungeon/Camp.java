@@ -12,6 +12,7 @@ import io.muster.game.service.On;
 import io.muster.game.service.Service;
 
 import java.util.List;
+import java.util.Map;
 
 /** The shrine and the shop of the town. Each call is applied whole and once. */
 @Service
@@ -22,7 +23,7 @@ final class Camp
     /** The balance data in config/prices.json. An upgrade has as many levels as there are prices. */
     @Config
     @Config.Public
-    record Prices(int welcomeGold, List<Integer> levels, int treasureMap)
+    record Prices(int welcomeGold, List<Integer> levels, int treasureMap, int rune)
     {
     }
 
@@ -51,6 +52,16 @@ final class Camp
         }
     }
 
+    /** An item with fields. Each rune is a document of its own, so that it can change hands. */
+    @Saved
+    record Rune(Upgrade upgrade, int levels)
+    {
+        static Rune initial()
+        {
+            return new Rune(Upgrade.WEAPON, 0);
+        }
+    }
+
     record Refund(int gold)
     {
     }
@@ -71,12 +82,45 @@ final class Camp
     @Callable
     void buy(final Call call, final Upgrade upgrade)
     {
+        call.spend(GOLD, call.config(Prices.class).levels().get(raise(call, upgrade, 1)));
+    }
+
+    /** Returns the former level. */
+    private static int raise(final Call call, final Upgrade upgrade, final int by)
+    {
         final Gear gear = call.load(Gear.class);
         final int[] levels = { gear.weapon, gear.armor, gear.charm };
-        final List<Integer> prices = call.config(Prices.class).levels();
-        call.require(levels[upgrade.ordinal()] < prices.size(), "SOLD_OUT");
-        call.spend(GOLD, prices.get(levels[upgrade.ordinal()]++));
+        final int former = levels[upgrade.ordinal()];
+        final int highest = call.config(Prices.class).levels().size();
+        call.require(former < highest, "SOLD_OUT");
+        levels[upgrade.ordinal()] = Math.min(highest, former + by);
         call.save(new Gear(gear.role, levels[0], levels[1], levels[2]));
+        return former;
+    }
+
+    /** Buys a rune by chance, and returns its name. */
+    @Callable
+    String forge(final Call call)
+    {
+        call.spend(GOLD, call.config(Prices.class).rune());
+        final String name = Long.toString(call.id(), Character.MAX_RADIX);
+        call.save(name, new Rune(Upgrade.values()[call.random().nextInt(3)], call.random().nextInt(8) == 0 ? 2 : 1));
+        return name;
+    }
+
+    @Callable
+    Map<String, Rune> runes(final Call call)
+    {
+        return call.loadAll(Rune.class);
+    }
+
+    @Callable
+    void inscribe(final Call call, final String rune)
+    {
+        final Rune used = call.load(Rune.class, rune);
+        call.require(used.levels > 0, "GONE");
+        call.delete(Rune.class, rune);
+        raise(call, used.upgrade, used.levels);
     }
 
     /** Sends the caller's party into a dungeon with double gold. If nobody gets in, the caller gets the refund. */
