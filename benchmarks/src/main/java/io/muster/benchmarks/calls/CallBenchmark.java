@@ -35,6 +35,7 @@ public final class CallBenchmark
         package bench;
         import io.muster.game.Saved;
         import io.muster.game.service.*;
+        import io.muster.game.shared.*;
         @Service class Shop {
             @Saved record History(int bought) { }
             record Wake() { }
@@ -46,6 +47,15 @@ public final class CallBenchmark
                 call.save(new History(bought));
                 return bought;
             }
+            record Order() implements Question<Integer> { }
+            @Callable Answer<Integer> order(Call call) {
+                return call.ask(SharedOwner.of("stall", 1), new Order()).paying("coins", 1); }
+            @On(Hook.ASKED) int sell(Call call, Order order) {
+                int sold = call.load(History.class).bought() + 1;
+                call.grant("hat", 1);
+                call.transfer(call.callerId(), "hat", 1);
+                call.save(new History(sold));
+                return sold; }
             @Callable long hats(Call call) { return call.balance("hat"); }
             @Callable int remind(Call call, int timers) {
                 for (int i = 0; i < timers; i++) { call.schedule("t" + i, call.nowMs() + 86_400_000L + i, new Wake()); }
@@ -86,7 +96,8 @@ public final class CallBenchmark
             final CallReport.Idle before = idleOf(pid, "without timers");
             final long set = setTimers(server.playerEndpoints());
             return new CallReport(sends, large, postgres,
-                loads.get(0), loads.get(1), loads.get(2), loads.get(3), set, before, idleOf(pid, "with timers"));
+                loads.get(0), loads.get(1), loads.get(2), loads.get(3), loads.get(4), set, before,
+                idleOf(pid, "with timers"));
         }
         catch (final SQLException ex)
         {
@@ -99,9 +110,11 @@ public final class CallBenchmark
         try (CallingPlayers players = new CallingPlayers(endpoints, PLAYERS);
             PlainPlayers plain = new PlainPlayers(shop.address(), PLAYERS))
         {
-            final List<CallLoad> loads = Stream.of(PLAYERS, 1).flatMap((count) -> Stream.of(
+            final List<CallLoad> loads = Stream.concat(Stream.of(PLAYERS, 1).flatMap((count) -> Stream.of(
                 new CallLoad(count, (index) -> players.call(index, "shop.buy", "{}"), players::poll),
-                new CallLoad(count, plain::buy, plain::poll))).toList();
+                new CallLoad(count, plain::buy, plain::poll))),
+                Stream.of(new CallLoad(PLAYERS, (index) -> players.call(index, "shop.order", "{}"), players::poll)))
+                .toList();
             for (int round = 0; round < WARM_UP_ROUNDS + ROUNDS; round++)
             {
                 progress.update("rounds of purchases", round, WARM_UP_ROUNDS + ROUNDS);
@@ -115,7 +128,7 @@ public final class CallBenchmark
                 }
             }
             final long hats = sumOf(players, PLAYERS, "shop.hats", (index) -> "{}");
-            if (hats != loads.get(0).purchases + loads.get(2).purchases ||
+            if (hats != loads.get(0).purchases + loads.get(2).purchases + loads.get(4).purchases ||
                 shop.hats() != loads.get(1).purchases + loads.get(3).purchases)
             {
                 throw ErrorCode.BENCH_LEDGER_WRONG.exception("the stored hats differ from the purchases");

@@ -14,9 +14,11 @@ import static io.muster.node.text.PlainJson.JSON;
  */
 public record CallReport(
     SendTimes sends, LargeAccountCalls large, PostgresCalls postgres,
-    CallLoad muster, CallLoad plain, CallLoad lone, CallLoad plainLone, long timers, Idle before, Idle after)
+    CallLoad muster, CallLoad plain, CallLoad lone, CallLoad plainLone, CallLoad shared, long timers, Idle before,
+    Idle after)
 {
     private static final double RATIO_MIN = 1.5;
+    private static final double SHARED_RATIO_MIN = 0.33;
     private static final double ADDED_MS_MAX = 5;
 
     /** A server without players. @param heapBytes after a full collection. */
@@ -32,6 +34,9 @@ public record CallReport(
         row(out, CallBenchmark.PLAYERS + " players, plain handler", plain);
         out.printf(Locale.ROOT, "%-30s %10.2f %21s   target >= %.1f: %s%n", "ratio", ratio(), "", RATIO_MIN,
             ratio() >= RATIO_MIN ? "met" : "MISSED");
+        row(out, CallBenchmark.PLAYERS + " players, one shared owner", shared);
+        out.printf(Locale.ROOT, "%-30s %10.2f %21s   target >= %.2f: %s%n", "ratio to private purchases", sharedRatio(),
+            "", SHARED_RATIO_MIN, sharedRatio() >= SHARED_RATIO_MIN ? "met" : "MISSED");
         row(out, "1 player, muster serve", lone);
         row(out, "1 player, plain handler", plainLone);
         out.printf(Locale.ROOT, "%-30s %21.1f %10s   target <= %.0f: %s%n", "added", addedMs(), "", ADDED_MS_MAX,
@@ -66,6 +71,11 @@ public record CallReport(
         return Math.round(100 * muster.perSecond() / plain.perSecond()) / 100.0;
     }
 
+    private double sharedRatio()
+    {
+        return Math.round(100 * shared.perSecond() / muster.perSecond()) / 100.0;
+    }
+
     private double addedMs()
     {
         return Math.round(100 * (lone.ms(50) - plainLone.ms(50))) / 100.0;
@@ -77,6 +87,8 @@ public record CallReport(
         json.putObject("calls").put("players", CallBenchmark.PLAYERS)
             .put("perSecond", Math.round(muster.perSecond())).put("plainPerSecond", Math.round(plain.perSecond()))
             .put("ratio", ratio()).put("ratioMin", RATIO_MIN)
+            .put("sharedPerSecond", Math.round(shared.perSecond())).put("sharedP99Ms", shared.ms(99))
+            .put("sharedRatio", sharedRatio()).put("sharedRatioMin", SHARED_RATIO_MIN)
             .put("p50Ms", muster.ms(50)).put("p99Ms", muster.ms(99))
             .put("plainP50Ms", plain.ms(50)).put("plainP99Ms", plain.ms(99))
             .put("loneMs", lone.ms(50)).put("plainLoneMs", plainLone.ms(50))

@@ -57,6 +57,11 @@ public final class CallingPlayers implements AutoCloseable
         return players.get(index).services().call(method, arguments);
     }
 
+    public CompletableFuture<Long> balance(final int index, final String asset)
+    {
+        return players.get(index).store().balances().thenApply((all) -> all.getOrDefault(asset, 0L));
+    }
+
     /** Waits a millisecond at most. */
     public void poll()
     {
