@@ -11,6 +11,7 @@ import io.muster.failover.fault.disk.FailingDisk;
 import io.muster.failover.fault.disk.FullDisk;
 import io.muster.failover.fault.disk.PowerCut;
 import io.muster.failover.fault.dungeon.DungeonRounds;
+import io.muster.failover.fault.dungeon.MarketKills;
 import io.muster.failover.fault.dungeon.RegionCut;
 import io.muster.failover.fault.edge.ChangedAddress;
 import io.muster.failover.fault.edge.Ipv6Network;
@@ -25,8 +26,8 @@ import io.muster.failover.fault.game.LoseGameNode;
 import io.muster.failover.fault.game.LoseServer;
 import io.muster.failover.fault.game.MoveInstances;
 import io.muster.failover.fault.game.PoisonInput;
-import io.muster.failover.fault.game.StallServer;
 import io.muster.failover.fault.game.ServerYear;
+import io.muster.failover.fault.game.StallServer;
 import io.muster.failover.fault.game.SuspendGameNode;
 import io.muster.failover.fault.hostile.Churn;
 import io.muster.failover.fault.hostile.FrameFloods;
@@ -127,6 +128,7 @@ final class FaultCatalog
         new AddShard(),
         new SinkOutage(),
         new ServiceKills(),
+        new MarketKills(),
         new DungeonRounds(),
         new RegionCut(),
         RollNodes.uninterrupted(),

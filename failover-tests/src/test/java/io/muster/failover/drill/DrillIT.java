@@ -61,6 +61,12 @@ class DrillIT
     }
 
     @Test
+    void shouldKeepEachItemOnceInAnAuctionHouseWhileNodesAndTheDatabaseAreKilled() throws Exception
+    {
+        assertNothingIsLost(runWithin(2 * END_S, "market-kills", "--fault", "market-kills"));
+    }
+
+    @Test
     void shouldKeepPartiesTogetherAndSaveLootOnceInTheDungeon() throws Exception
     {
         assertNothingIsLost(drill("dungeon"));

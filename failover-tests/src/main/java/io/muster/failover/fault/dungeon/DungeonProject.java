@@ -83,6 +83,40 @@ final class DungeonProject implements AutoCloseable
         }
     }
 
+    /** Sets the gold of a new account, before a {@link #build}. @return the price of a rune. */
+    int welcomeWith(final int gold)
+    {
+        try
+        {
+            final Path file = project.resolve("config/prices.json");
+            final ObjectNode prices = ((ObjectNode)JSON.readTree(file.toFile())).put("welcomeGold", gold);
+            Files.writeString(file, prices.toString());
+            return prices.get("rune").asInt();
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /**
+     * Lets the town's state change in each tick, before a {@link #build}. A typed game acknowledges inputs only with a
+     * change, so a bot that walks against a wall in a quiet town would look like one whose game stands still.
+     */
+    void addClockToTown()
+    {
+        try
+        {
+            final Path file = project.resolve("src/main/java/games/crawl/Town.java");
+            Files.writeString(file, Files.readString(file).replace("@Max(SEATS)", "long tick; @Max(SEATS)")
+                .replace("state.citizens.forEach(", "state.tick = tick; state.citizens.forEach("));
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
     /** Compiles the script, after a {@link #build}. */
     void loadBots()
     {

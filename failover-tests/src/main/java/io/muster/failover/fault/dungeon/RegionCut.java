@@ -90,6 +90,7 @@ public final class RegionCut implements StoreFault
     public void prepare(final ClusterPlan plan)
     {
         project = new DungeonProject(BOTS);
+        project.addClockToTown();
         release = project.build(1);
         project.loadBots();
         plan.storing().matching().withFronts().encrypting().inRegions("home", "far");

@@ -1,9 +1,6 @@
 package io.muster.failover.fault.service;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.benchmarks.calls.ServiceJar;
-import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.game.LoseGameNode;
@@ -11,16 +8,10 @@ import io.muster.failover.fault.store.StoreFault;
 import io.muster.node.Await;
 import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.DirectCluster;
-import io.muster.operations.cluster.world.Requester;
-import io.muster.operations.cluster.world.ShardAddition;
-import io.muster.operations.cluster.world.WorldCalls;
 import io.muster.operations.local.ClusterPlan;
 import io.muster.operations.local.FileTrees;
-import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.ProcessKind;
-import io.muster.operations.operate.OperationClient;
 import io.muster.operations.progress.WaitNotice;
-import io.muster.world.sql.LocalPostgres;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -32,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -41,10 +31,8 @@ import java.util.stream.Stream;
  */
 public final class ServiceKills implements StoreFault
 {
-    private static final long PAUSE_MS = 3_000;
-
     private final Map<MarketRelease, Path> jars = new EnumMap<>(MarketRelease.class);
-    private LocalPostgres server;
+    private TwoShards store;
     private Path folder;
 
     @Override
@@ -107,39 +95,30 @@ public final class ServiceKills implements StoreFault
         {
             throw new UncheckedIOException(ex);
         }
-        server = new LocalPostgres();
-        plan.storing()
-            .with(ProcessKind.WORLD, "store.url", "\"" + server.createDatabase("store") + "\"")
-            .with(ProcessKind.WORLD, "store.passwordFile", "\"" + server.passwordFile() + "\"");
+        store = new TwoShards(plan);
     }
 
     @Override
     public String inject(final FaultyCluster cluster)
     {
-        final ObjectNode shard = JsonNodeFactory.instance.objectNode().put("url", "" + server.createDatabase("second"));
-        final ShardAddition addition = new WorldCalls(cluster::processes, new OperationClient(cluster.processes()))
-            .shardAddition(shard, new Requester("drill", "via=cli", UUID.randomUUID().toString()));
-        addition.begin();
-        IneffectiveFaultException.unless(addition.run((line) -> {}).state().equals("done"), "no shard was added");
+        store.addSecond(cluster);
         final Cluster direct = new DirectCluster(cluster.processes(), cluster::processes, WaitNotice.NONE);
         final Runnable rollback = () -> direct.run(Cluster.change("rollback", "", "drill"));
         try (TradingBots bots = new TradingBots(cluster.processes().playerEndpoints(), 0))
         {
-            Await.delay(PAUSE_MS);
+            Await.delay(TwoShards.PAUSE_MS);
             MarketRelease.requireRefusal(cluster, () -> deploy(direct, MarketRelease.CARELESS),
                 "document book", "timer Due", "method market.act");
             deploy(direct, MarketRelease.RENAMED);
             LoseGameNode.killed().inject(cluster);
-            cluster.processes().nodes(ProcessKind.WORLD).forEach((node) -> killAndRestart(cluster, node));
+            cluster.processes().nodes(ProcessKind.WORLD).forEach((node) -> TwoShards.killAndRestart(cluster, node));
             rollback.run();
-            killAndRestart(cluster, cluster.awaitLeader());
+            TwoShards.killAndRestart(cluster, cluster.awaitLeader());
             cluster.awaitAllHealthy();
             deploy(direct, MarketRelease.UPGRADED);
-            cluster.notifyPlayers();
-            server.kill();
-            server.start();
+            store.restart(cluster);
             awaitReturn(cluster);
-            Await.delay(PAUSE_MS);
+            Await.delay(TwoShards.PAUSE_MS);
             MarketRelease.requireRefusal(cluster, rollback, "document book");
             return bots.check(cluster::addViolation);
         }
@@ -150,18 +129,10 @@ public final class ServiceKills implements StoreFault
         cluster.run(Cluster.change("deploy", cluster.upload(jars.get(release)), "drill"));
     }
 
-    private static void killAndRestart(final FaultyCluster cluster, final LocalNode node)
-    {
-        cluster.awaitAllHealthy();
-        cluster.kill(node);
-        Await.delay(PAUSE_MS);
-        cluster.restart(node);
-    }
-
     @Override
     public void release()
     {
-        CloseHelper.close(server);
+        CloseHelper.close(store);
         Optional.ofNullable(folder).ifPresent(FileTrees::delete);
     }
 }

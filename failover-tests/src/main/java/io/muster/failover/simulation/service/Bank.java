@@ -7,6 +7,9 @@ import io.muster.game.service.Hook;
 import io.muster.game.service.Job;
 import io.muster.game.service.On;
 import io.muster.game.service.Service;
+import io.muster.game.shared.Answer;
+import io.muster.game.shared.Question;
+import io.muster.game.shared.SharedOwner;
 
 import java.util.List;
 import java.util.Map;
@@ -22,11 +25,12 @@ final class Bank
     /** Granted once to each account. */
     static final String WELCOME = "welcome";
     static final int VOUCHERS = 40;
+    static final SharedOwner TILL = SharedOwner.of("till", 1);
     private static final long LATER_MS_MAX = 4_000;
 
     enum Action
     {
-        GIVE, REMIND, REDEEM, OFFER, WITHDRAW
+        GIVE, REMIND, REDEEM, OFFER, WITHDRAW, ASK
     }
 
     /** @param drawn the result of the call. */
@@ -51,6 +55,30 @@ final class Bank
 
     record Offered(long from, long offer)
     {
+    }
+
+    record Split(long number, long other) implements Question<Integer>
+    {
+    }
+
+    /** The call for {@link Action#ASK}. The till enters it in a book of its own for each caller. */
+    @Callable
+    Answer<Integer> ask(final Call call, final long number, final Action action, final long other)
+    {
+        return call.ask(TILL, new Split(number, other)).paying(GOLD, 3);
+    }
+
+    @On(Hook.ASKED)
+    int split(final Call call, final Split split)
+    {
+        final String name = "of-" + call.callerId();
+        final int drawn = call.random().nextInt(Integer.MAX_VALUE);
+        call.require(drawn % 3 != 0, "CLOSED");
+        call.transfer(call.callerId(), GOLD, 1);
+        call.transfer(split.other, GOLD, call.paid(GOLD) - 1);
+        call.save(
+            name, new Book(with(call.load(Book.class, name).calls, new Line(split.number, drawn)), List.of(), 0));
+        return drawn;
     }
 
     @On(Hook.ACCOUNT_CREATED)

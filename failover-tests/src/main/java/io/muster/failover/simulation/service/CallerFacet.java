@@ -87,7 +87,8 @@ final class CallerFacet implements PlayerFacet
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         player.send(buffer, new CallServiceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .callId(FIRST_CALL_ID + number).attempt((short)(polls / POLLS_PER_ATTEMPT & Byte.MAX_VALUE))
-            .writer(accountId).number(number).method("bank.act")
+            .writer(accountId).number(number)
+            .method(call.action == Bank.Action.ASK ? "bank.ask" : "bank.act")
             .arguments("{\"number\":" + number + ",\"action\":\"" + call.action + "\",\"other\":" + call.other + "}")
             .limit());
     }

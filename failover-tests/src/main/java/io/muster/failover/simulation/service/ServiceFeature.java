@@ -9,6 +9,7 @@ import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.game.Player;
+import io.muster.game.Saved;
 import io.muster.game.Stage;
 import io.muster.game.runner.JsonValues;
 import io.muster.game.runner.ServiceSet;
@@ -42,7 +43,8 @@ public final class ServiceFeature implements SimulatedFeature
     /** The trades end by the game's own time. */
     private static final int TRADING_TICKS = 50;
     private static final ServiceSet SERVICES = ServiceSet.load(Bank.class.getClassLoader(),
-        List.of(Bank.class.getName(), Bank.class.getName() + " act number action other"));
+        List.of(Bank.class.getName(), Bank.class.getName() + " act number action other",
+        Bank.class.getName() + " ask number action other"));
 
     final List<CallerFacet> facets = new ArrayList<>();
     private final StoreFeature store;
@@ -106,7 +108,8 @@ public final class ServiceFeature implements SimulatedFeature
             InvariantViolation.check(sumOf("voucher-" + i) <= 1, CALL_ONCE, "voucher " + i + " was redeemed twice"));
         facets.stream().filter((it) -> it.accountId != 0).forEach(this::checkBook);
         final Supplier<List<Long>> minutes = () ->
-            load(Owners.ofService("services"), "rounds", Bank.Rounds.class).map(Bank.Rounds::minutes).orElse(List.of());
+            load(Owners.ofService("services"), "rounds", Saved.MAIN, Bank.Rounds.class)
+            .map(Bank.Rounds::minutes).orElse(List.of());
         world.await(TIMER_ONCE, SETTLE_MAX_MS, () -> !hasServices() || !minutes.get().isEmpty(), "the job never runs");
         InvariantViolation.check(Set.copyOf(minutes.get()).size() == minutes.get().size(), TIMER_ONCE,
             "the job has run in the minutes " + minutes.get());
@@ -129,23 +132,29 @@ public final class ServiceFeature implements SimulatedFeature
         return store.rows().peek(facet.accountId).balances().getOrDefault(asset, 0L);
     }
 
-    private <T extends Record> Optional<T> load(final long owner, final String collection, final Class<T> record)
+    private <T extends Record> Optional<T> load(
+        final long owner, final String collection, final String name, final Class<T> record)
     {
         return store.rows().peek(owner).documents().stream()
-            .filter((it) -> it.collection() == Keyword.of(collection)).map(Document::contents).findFirst()
+            .filter((it) -> it.collection() == Keyword.of(collection) && it.name().equals(name))
+            .map(Document::contents).findFirst()
             .map((json) -> JsonValues.read(new String(json, StandardCharsets.UTF_8), record));
     }
 
     private void checkBook(final CallerFacet facet)
     {
         final Bank.Book book =
-            load(facet.accountId, "book", Bank.Book.class).orElse(new Bank.Book(List.of(), List.of(), 0));
+            load(facet.accountId, "book", Saved.MAIN, Bank.Book.class).orElse(new Bank.Book(List.of(), List.of(), 0));
+        final List<Bank.Line> asked =
+            load(Owners.ofShared(Bank.TILL.toString()), "book", "of-" + facet.accountId, Bank.Book.class)
+            .map(Bank.Book::calls).orElse(List.of());
         InvariantViolation.check(amountOf(facet, Bank.WELCOME) <= 1, TIMER_ONCE, "an account was welcomed twice");
         for (int i = 0; i < facet.calls.size(); i++)
         {
             final long number = i;
             final CallerFacet.Sent call = facet.calls.get(i);
-            final List<String> stored = book.calls().stream().filter((it) -> it.number() == number)
+            final List<String> stored = Stream.concat(book.calls().stream(), asked.stream())
+                .filter((it) -> it.number() == number)
                 .map((it) -> Integer.toString(it.drawn())).toList();
             final String what = "call " + i + " of account " + facet.accountId + ", " + call.action;
             InvariantViolation.check(call.reply == null ? stored.size() <= 1 :

@@ -12,14 +12,19 @@ import io.muster.world.profile.Profile;
 import io.muster.world.profile.Profiles;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 
 /** Logins without a database: the subject of a credential is the id of its account, and every name is free. */
 record SimulatedLogins(Outbox outbox, SimulatedBans bans) implements AccountMessages, Profiles
 {
+    /** The last account that a visit reaches. */
+    static final int LISTED_MAX = 600;
+
     @Override
     public Profiles profiles()
     {
@@ -40,6 +45,13 @@ record SimulatedLogins(Outbox outbox, SimulatedBans bans) implements AccountMess
     {
         return CompletableFuture.completedFuture(Optional.of(name).filter((it) -> it.matches("[1-9][0-9]{0,17}"))
             .map((it) -> new Profile(Long.parseLong(it), it, 0)));
+    }
+
+    @Override
+    public CompletableFuture<List<Long>> idsAfter(final long accountId, final int idsMax)
+    {
+        return CompletableFuture.completedFuture(
+            LongStream.rangeClosed(accountId + 1, LISTED_MAX).limit(idsMax).boxed().toList());
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.muster.game.Leaderboard;
 import io.muster.game.Stage;
 import io.muster.world.WorldFeatures;
 import io.muster.world.link.Outbox;
+import io.muster.world.outside.Outside;
 import io.muster.world.service.ServiceEnvironment;
 import io.muster.world.store.MemoryStore;
 
@@ -44,6 +45,8 @@ public final class StoreFeature implements SimulatedFeature
     LedgerGameType innerType;
     /** The chance of a write for each seat and tick. */
     int writePercent;
+    /** Set before the world starts. */
+    Outside outside = Outside.NONE;
 
     private final SimulatedBans bans = new SimulatedBans();
     private final List<AccountFacet> players = new ArrayList<>();
@@ -84,7 +87,7 @@ public final class StoreFeature implements SimulatedFeature
         for (int i = 0; i < NODES; i++)
         {
             final ServiceEnvironment environment =
-                new ServiceEnvironment(FIRST_NODE_ID + i, this::nowMs, new Random(FIRST_NODE_ID + i));
+                new ServiceEnvironment(FIRST_NODE_ID + i, this::nowMs, new Random(FIRST_NODE_ID + i), outside);
             worldNodes.add(new SimulatedWorldNode(FIRST_NODE_ID + i, world.context(), world.splitRandom(),
                 (outbox) -> started(outbox, new WorldFeatures(outbox, store, new SimulatedLogins(outbox, bans),
                     stream.newPublisher(outbox), environment, (warning) -> {}))));

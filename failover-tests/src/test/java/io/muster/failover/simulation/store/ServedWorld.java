@@ -11,6 +11,7 @@ import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.service.Callable;
+import io.muster.world.outside.Outside;
 import io.muster.world.service.Reply;
 import io.muster.world.service.Services;
 import org.agrona.DirectBuffer;
@@ -30,7 +31,7 @@ final class ServedWorld implements PlayerFacet
     private static final long REPEAT_MS = 10_000;
 
     final StoreFeature store = new StoreFeature();
-    final SimulatedWorld world = SimulatedWorld.scripted(1, store);
+    final SimulatedWorld world;
     final long ada;
 
     private final AccountFacet account;
@@ -41,6 +42,13 @@ final class ServedWorld implements PlayerFacet
 
     ServedWorld(final Class<?>... services)
     {
+        this(Outside.NONE, services);
+    }
+
+    ServedWorld(final Outside outside, final Class<?>... services)
+    {
+        store.outside = outside;
+        world = SimulatedWorld.scripted(1, store);
         world.players().addFacet((player) -> this);
         release(services);
         account = store.login();

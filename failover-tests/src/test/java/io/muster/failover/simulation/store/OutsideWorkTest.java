@@ -1,0 +1,271 @@
+package io.muster.failover.simulation.store;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.game.limit.CallRules;
+import io.muster.game.purchase.AppStore;
+import io.muster.game.purchase.Purchase;
+import io.muster.game.purchase.Receipt;
+import io.muster.game.service.Call;
+import io.muster.game.service.Callable;
+import io.muster.game.service.Hook;
+import io.muster.game.service.On;
+import io.muster.game.service.Service;
+import io.muster.game.web.WebRequest;
+import io.muster.game.web.WebResponse;
+import io.muster.world.outside.Hosts;
+import io.muster.world.outside.Hosts.HostRequest;
+import io.muster.world.outside.Outside;
+import io.muster.world.purchase.InvalidReceipt;
+import io.muster.world.purchase.Sale;
+import io.muster.world.purchase.Seller;
+import io.muster.world.purchase.Sellers;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Visits, requests and purchases, with a host and a store that the test controls. */
+@Tag("simulation")
+class OutsideWorkTest implements Hosts, Seller
+{
+    private static final long BOB = 7;
+
+    private final List<String> keys = new ArrayList<>();
+    private final Queue<WebResponse> responses = new ArrayDeque<>();
+    private final List<Refund> refunds = new ArrayList<>();
+    private final List<String> acknowledged = new ArrayList<>();
+    private final ServedWorld served = new ServedWorld(new Outside(this,
+        new Sellers(Map.of(AppStore.APPLE, this), (name) -> Runnable::run, () -> 0, (warning) -> {})),
+        Office.class, Granting.class);
+    private final long ada = served.ada;
+    private boolean isStoreAway;
+
+    record Gift()
+    {
+    }
+
+    record Told(int number)
+    {
+    }
+
+    @Service
+    static class Office
+    {
+        @Callable(Callable.Callers.BACKEND)
+        void giftAll(final Call call)
+        {
+            call.sendToAll(new Gift());
+        }
+
+        @Callable
+        void tell(final Call call, final long host)
+        {
+            call.request(WebRequest.post("host" + host).path("wins").json(new Told(3)), new Told(4));
+        }
+
+        @On(Hook.TIMER)
+        void told(final Call call, final Told told)
+        {
+            call.grant("status-" + call.response().status(),
+                call.response(Told.class).map(Told::number).orElse(0) + told.number);
+        }
+
+        @Callable
+        void redeem(final Call call, final long proof)
+        {
+            call.redeem(new Receipt(AppStore.APPLE, Long.toString(proof)));
+        }
+
+        @Callable
+        void spend(final Call call, final long gems)
+        {
+            call.spend("gems", gems);
+        }
+
+        @On(Hook.REFUNDED)
+        void refunded(final Call call, final Purchase purchase)
+        {
+            call.takeBack("gems", 500);
+        }
+    }
+
+    @Service("goods")
+    static class Granting
+    {
+        @On(Hook.TIMER)
+        void gift(final Call call, final Gift gift)
+        {
+            call.grant("gift", 1);
+        }
+
+        @On(Hook.PURCHASED)
+        void purchased(final Call call, final Purchase purchase)
+        {
+            call.grant("gems", 500);
+            call.takeBack("gems", 0);
+        }
+    }
+
+    @Service("goods")
+    static class Careless
+    {
+        @On(Hook.TIMER)
+        void gift(final Call call, final Gift gift)
+        {
+            throw new IllegalStateException("careless");
+        }
+
+        @On(Hook.PURCHASED)
+        void purchased(final Call call, final Purchase purchase)
+        {
+            call.require(false, "UNKNOWN_PRODUCT");
+        }
+    }
+
+    @Test
+    void shouldVisitEachAccountOnceAcrossARestart()
+    {
+        served.resultOf(served.order(0, "office.giftAll"));
+        served.await(() -> served.balance(300, "gift") == 1);
+        assertEquals(256, served.resultOf(served.services().work().of(0, 0, 9)).at("/items/0/visited").asInt());
+
+        served.restart(served.store.worldNodes);
+
+        served.await(() -> served.resultOf(served.services().work().of(0, 0, 9)).path("items").isEmpty());
+        assertEquals(Set.of(1L), LongStream.rangeClosed(1, SimulatedLogins.LISTED_MAX)
+            .mapToObj((id) -> served.balance(id, "gift")).collect(Collectors.toSet()));
+    }
+
+    @Test
+    void shouldStopAVisitWhoseMethodFailsUntilTheNextRelease()
+    {
+        served.release(Office.class, Careless.class);
+        served.resultOf(served.order(0, "office.giftAll"));
+        served.await(() -> failed().contains("visit"));
+        assertEquals(9, failed().size());
+
+        served.release(Office.class, Granting.class);
+
+        served.await(() -> served.balance(1, "gift") + served.balance(SimulatedLogins.LISTED_MAX, "gift") == 2);
+    }
+
+    @Test
+    void shouldRepeatARequestWithOneKeyAndPassOneResponse()
+    {
+        responses.addAll(List.of(new WebResponse(0, "", "NO_REPLY"), WebResponse.of(503, "")));
+        served.call("office.tell", 1);
+        served.await(() -> keys.size() == 3);
+
+        // The third attempt hangs.
+        served.restart(served.store.worldNodes);
+        responses.add(WebResponse.of(201, "{\"number\": 10, \"other\": 1}"));
+
+        served.await(() -> served.balance(ada, "status-201") == 14);
+        served.world.run(60_000);
+        assertEquals(List.of(4, 1), List.of(keys.size(), Set.copyOf(keys).size()));
+        assertEquals(Map.of("status-201", 14L), served.store.rows().peek(ada).balances());
+    }
+
+    @Test
+    void shouldKeepARequestToAHostThatIsNotListed()
+    {
+        assertEquals("null", served.call("office.tell", 2));
+
+        served.await(() -> failed().equals(List.of("request")));
+        assertEquals(List.of(), keys);
+    }
+
+    @Test
+    void shouldGrantAPurchaseOnceAcrossAccountsAndAcknowledgeItAfterItsHook()
+    {
+        served.release(Office.class, Careless.class);
+        isStoreAway = true;
+        assertEquals("RECEIPT_UNCHECKED", served.call("office.redeem", 1));
+        isStoreAway = false;
+        assertEquals(List.of("RECEIPT_INVALID", "RECEIPT_INVALID", "null", "KEY_CLAIMED"),
+            LongStream.of(0, 2, 1, 1).mapToObj((proof) -> served.call("office.redeem", proof)).toList());
+        assertEquals(RefusalCode.KEY_CLAIMED, served.resultOf(served.order(BOB, "office.redeem", 1)).code());
+        served.world.run(20_000);
+        assertEquals(List.of(List.of("hook"), List.of()), List.of(failed(), acknowledged));
+
+        served.release(Office.class, Granting.class);
+
+        served.await(() -> acknowledged.equals(List.of("1")));
+        assertEquals(500, served.balance(ada, "gems"));
+    }
+
+    @Test
+    void shouldLeaveADebtAfterARefundAndClearItAfterItsReversal()
+    {
+        served.call("office.redeem", 1);
+        served.await(() -> served.balance(ada, "gems") == 500);
+        served.call("office.spend", 400);
+
+        refunds.addAll(List.of(new Refund("1", 10, false), new Refund("of nobody", 10, false)));
+        served.world.run(130_000);
+        assertEquals(Map.of("debt.gems", 400L), served.store.rows().peek(ada).balances());
+
+        refunds.add(0, new Refund("1", 20, true));
+        served.world.run(130_000);
+        assertEquals(Map.of("gems", 100L), served.store.rows().peek(ada).balances());
+    }
+
+    private List<String> failed()
+    {
+        return served.resultOf(served.services().work().failed(0, 100)).findValuesAsText("kind");
+    }
+
+    @Override
+    public boolean has(final String host)
+    {
+        return host.equals("host1");
+    }
+
+    @Override
+    public CompletableFuture<WebResponse> send(
+        final String host, final HostRequest request, final String key, final long beginByMs)
+    {
+        assertEquals(new HostRequest("POST", "/wins", "application/json", "{\"number\":3}"), request);
+        keys.add(key);
+        return responses.isEmpty() ? new CompletableFuture<>() : CompletableFuture.completedFuture(responses.remove());
+    }
+
+    /** The proof 0 is forged, and the proof 2 is of Bob. */
+    @Override
+    public Sale verify(final String proof) throws IOException
+    {
+        if (isStoreAway)
+        {
+            throw new IOException("away");
+        }
+        if (proof.equals("0"))
+        {
+            throw new InvalidReceipt("forged");
+        }
+        return new Sale(AppStore.APPLE, proof, "gems-500", 1, false, proof, proof,
+            proof.equals("2") ? CallRules.purchaseTokenOf(BOB) : "");
+    }
+
+    @Override
+    public void acknowledge(final Sale sale)
+    {
+        acknowledged.add(sale.id());
+    }
+
+    @Override
+    public List<Refund> refundsSince(final long sinceMs)
+    {
+        return List.copyOf(refunds);
+    }
+}

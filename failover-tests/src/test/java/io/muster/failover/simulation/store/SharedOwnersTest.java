@@ -1,0 +1,278 @@
+package io.muster.failover.simulation.store;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.Owners;
+import io.muster.game.Saved;
+import io.muster.game.runner.JsonValues;
+import io.muster.game.service.Call;
+import io.muster.game.service.Callable;
+import io.muster.game.service.Hook;
+import io.muster.game.service.On;
+import io.muster.game.service.Service;
+import io.muster.game.shared.Answer;
+import io.muster.game.shared.Listed;
+import io.muster.game.shared.Question;
+import io.muster.game.shared.Search;
+import io.muster.game.shared.SearchPage;
+import io.muster.game.shared.SharedOwner;
+import io.muster.world.store.Document;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Questions, documents in escrow and the index, through real nodes' logic and under faults of the store. */
+@Tag("simulation")
+class SharedOwnersTest
+{
+    private static final long BOB = 7;
+
+    private final ServedWorld served = new ServedWorld(Stall.class);
+    private final long ada = served.ada;
+
+    @Saved
+    record Sword(int edge)
+    {
+    }
+
+    @Saved
+    record Stock(@Listed long price, @Listed boolean isEven, int left)
+    {
+    }
+
+    record Open(long price, int count) implements Question<Void>
+    {
+    }
+
+    record Buy(long outcome) implements Question<Integer>
+    {
+    }
+
+    record Sweep()
+    {
+    }
+
+    @Service
+    static class Stall
+    {
+        @On(Hook.ACCOUNT_CREATED)
+        void welcome(final Call call)
+        {
+            call.grant("gold", 100);
+        }
+
+        @Callable
+        Answer<Void> open(final Call call, final long stall, final long price, final int count)
+        {
+            return call.ask(SharedOwner.of("stall", stall), new Open(price, count));
+        }
+
+        @On(Hook.ASKED)
+        void onOpen(final Call call, final Open open)
+        {
+            call.save(new Stock(open.price, open.price % 2 == 0, open.count));
+        }
+
+        @Callable
+        Answer<Integer> buy(final Call call, final long stall, final long outcome)
+        {
+            return call.ask(SharedOwner.of("stall", stall), new Buy(outcome)).paying("gold", 10);
+        }
+
+        @On(Hook.ASKED)
+        int onBuy(final Call call, final Buy buy)
+        {
+            final Stock stock = call.load(Stock.class);
+            call.require(stock.left > 0, "SOLD_OUT");
+            call.save(new Stock(stock.price, stock.isEven, stock.left - 1));
+            call.save("sword", new Sword(stock.left));
+            call.give(call.callerId(), Sword.class, "sword");
+            call.transfer(call.callerId(), "gold", call.paid("gold") - stock.price);
+            return (int)(stock.left / buy.outcome);
+        }
+
+        @Callable
+        void fill(final Call call, final int from, final int count)
+        {
+            IntStream.range(from, from + count).forEach((i) -> call.save("s" + i, new Sword(0)));
+        }
+
+        @Callable
+        void drop(final Call call)
+        {
+            call.delete(Sword.class, "s0");
+        }
+
+        @Callable
+        void give(final Call call, final long to)
+        {
+            call.give(to, Sword.class, "sword");
+        }
+
+        @Callable
+        void sweep(final Call call, final long stall)
+        {
+            call.send(SharedOwner.of("stall", stall), new Sweep());
+        }
+
+        @On(Hook.TIMER)
+        void onSweep(final Call call, final Sweep sweep)
+        {
+            call.delete(Stock.class, Saved.MAIN);
+            call.grant(call.owner().toString(), 1);
+        }
+
+        /** Returns the prices of all pages of the even stalls. */
+        @Callable
+        List<Long> prices(final Call call)
+        {
+            final List<Long> prices = new ArrayList<>();
+            String next = "";
+            do
+            {
+                final SearchPage<Stock> page =
+                    call.list(Search.of(Stock.class, "price").where("isEven", true).descending().size(2).after(next));
+                page.found().values().forEach((it) -> prices.add(it.price));
+                next = page.next();
+            }
+            while (!next.isEmpty());
+            return prices;
+        }
+    }
+
+    @Service("stall")
+    static class Corrected
+    {
+        @On(Hook.ASKED)
+        int onBuy(final Call call, final Buy buy)
+        {
+            return 5;
+        }
+    }
+
+    @Test
+    void shouldSellTheLastItemsOnceWhileRepliesAreLostAndWorldNodesRestart()
+    {
+        served.call("stall.open", 1, 4, 3);
+        served.store.store.faultsPerMille = 100;
+
+        LongStream.rangeClosed(1, 50).forEach((id) -> served.order(id, "stall.buy", 1, 1));
+        served.world.run(40);
+        served.restart(served.store.worldNodes);
+        served.world.run(20_000);
+        served.store.store.faultsPerMille = 0;
+        LongStream.rangeClosed(1, 50).forEach((id) -> served.resultOf(served.order(id, "stall.buy", 1, 1)));
+
+        served.await(() -> LongStream.rangeClosed(1, 50).map((id) -> served.balance(id, "gold")).sum() == 5_000 - 12);
+        assertEquals(List.of(1, 2, 3), LongStream.rangeClosed(1, 50).boxed().flatMap(this::swordsOf)
+            .map((it) -> JsonValues.read(new String(it.contents(), UTF_8), Sword.class).edge).sorted().toList());
+        assertEquals(12, served.balance(Owners.ofShared("stall/1"), "gold"));
+    }
+
+    @Test
+    void shouldGiveThePlayerItsGoodsOrItsRefundBeforeTheReply()
+    {
+        served.call("stall.open", 1, 4, 2);
+
+        assertEquals("CALL_FAILED", served.call("stall.buy", 1, 0));
+        assertEquals(100, served.balance(ada, "gold"));
+        assertEquals(List.of("2", "1", "CALL_DECLINED"),
+            Stream.generate(() -> served.call("stall.buy", 1, 1)).limit(3).toList());
+
+        assertEquals(92, served.balance(ada, "gold"));
+        assertEquals(List.of("sword", "sword~2"), swordsOf(ada).map(Document::name).toList());
+    }
+
+    @Test
+    void shouldKeepTheQuestionOfABackendUntilItsMethodWorks()
+    {
+        served.call("stall.open", 1, 4, 2);
+        assertEquals(RefusalCode.CALL_FAILED, served.resultOf(served.order(BOB, "stall.buy", 1, 0)).code());
+        served.await(() -> !failed().isEmpty());
+        assertEquals(List.of("question"), failed().findValuesAsText("kind"));
+
+        served.release(Corrected.class);
+
+        served.await(() -> served.balance(Owners.ofShared("stall/1"), "gold") == 10 && failed().isEmpty());
+    }
+
+    @Test
+    void shouldRefundAQuestionThatAnOperatorCancels()
+    {
+        served.call("stall.open", 1, 4, 2);
+        served.resultOf(served.order(BOB, "stall.buy", 1, 0));
+        served.await(() -> !failed().isEmpty());
+
+        served.resultOf(served.services().work().cancel(BOB, failed().at("/0/id").asText()));
+
+        assertEquals(100, served.balance(BOB, "gold"));
+    }
+
+    @Test
+    void shouldLetADocumentWaitUntilItsReceiverHasRoom()
+    {
+        served.call("stall.open", 1, 4, 2);
+        served.call("stall.fill", 0, 512);
+        served.call("stall.fill", 512, 512);
+
+        assertEquals("2", served.call("stall.buy", 1, 1));
+        served.await(() -> failed().findValuesAsText("code").contains("OWNER_FULL"));
+        assertEquals(96, served.balance(ada, "gold"));
+        served.world.run(40_000);
+        served.call("stall.drop");
+        served.world.run(200);
+
+        assertTrue(swordsOf(ada).anyMatch((it) -> it.name().equals("sword")));
+    }
+
+    @Test
+    void shouldMoveADocumentToAnotherAccountOnce()
+    {
+        served.call("stall.open", 1, 4, 2);
+        served.call("stall.buy", 1, 1);
+
+        assertEquals(List.of("null", "DOCUMENT_UNKNOWN"),
+            List.of(served.call("stall.give", BOB), served.call("stall.give", BOB)));
+
+        served.await(() -> swordsOf(BOB).count() == 1);
+        assertEquals(0, swordsOf(ada).count());
+    }
+
+    @Test
+    void shouldListOwnersInPagesAlsoAfterARestart()
+    {
+        LongStream.rangeClosed(1, 11).forEach((it) -> served.call("stall.open", it, it, 1));
+        served.world.run(100);
+        assertEquals("[10,8,6,4,2]", served.call("stall.prices").replace("\"", ""));
+
+        served.call("stall.sweep", 8);
+        served.call("stall.open", 2, 20, 1);
+        served.world.run(100);
+        assertEquals("[20,10,6,4]", served.call("stall.prices").replace("\"", ""));
+        served.restart(served.store.worldNodes);
+
+        assertEquals("[20,10,6,4]", served.call("stall.prices").replace("\"", ""));
+        assertEquals(1, served.balance(Owners.ofShared("stall/8"), "stall/8"));
+    }
+
+    private JsonNode failed()
+    {
+        return served.resultOf(served.services().work().failed(0, 10)).path("items");
+    }
+
+    private Stream<Document> swordsOf(final long accountId)
+    {
+        return served.store.rows().peek(accountId).documents().stream()
+            .filter((it) -> it.collection() == Keyword.of("sword"));
+    }
+}
