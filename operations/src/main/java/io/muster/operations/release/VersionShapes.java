@@ -1,7 +1,6 @@
 package io.muster.operations.release;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;

@@ -180,15 +180,15 @@ final class ServiceCheck
         }
     }
 
-    /** @param sample objects with {@code account}, {@code collection}, {@code name} and {@code text}. */
+    /** @param sample objects with {@code account}, {@code owner}, {@code collection}, {@code name}, {@code text}. */
     ObjectNode documents(final JsonNode sample)
     {
         for (final JsonNode it : sample)
         {
             final Document document = new Document(it.path("collection").asText(), it.path("name").asText(), 1,
                 new UnsafeBuffer(it.path("text").asText().getBytes(UTF_8)));
-            final String subject =
-                "account " + it.path("account") + ", document " + document.collection() + "/" + document.name();
+            final String subject = it.path("owner").asText("account " + it.path("account")) + ", document " +
+                document.collection() + "/" + document.name();
             attempt(document.collection(), subject, () -> read(document)).ifPresent((hidden) ->
             {
                 if (hidden.isEmpty())

@@ -9,6 +9,7 @@ import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.node.time.RunClock;
 import io.muster.world.account.AccountOperations;
+import io.muster.world.service.OwnerSample;
 import io.muster.world.store.Document;
 import io.muster.world.store.ListKey;
 import io.muster.world.store.ListPage;
@@ -20,6 +21,7 @@ import io.muster.world.store.Retention;
 import io.muster.world.store.Store;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -85,7 +87,9 @@ public record ReleasePages(AccountOperations accounts, Store store)
         final Set<Long> collections = request.path("collections").valueStream().map(JsonNode::asText)
             .filter(Keyword::isKeyword).map(Keyword::of).filter((it) -> !StoreLimits.isInternal(it))
             .collect(Collectors.toSet());
-        final List<Long> ids = sampledAccounts();
+        final Map<Long, String> keys = new TreeMap<>();
+        OperatorPages.await(OwnerSample.keys(store)).forEach((it) -> keys.put(Owners.ofShared(it), it));
+        final List<Long> ids = Stream.concat(keys.keySet().stream(), sampledAccounts().stream()).toList();
         final ObjectNode reply = JSON.createObjectNode();
         final long endNs = RunClock.INSTANCE.nanoTime() + STAGE_NS_MAX;
         for (int i = 0, bytes = 0; i < ids.size() && bytes < SAMPLED_BYTES_MAX &&
@@ -97,7 +101,8 @@ public record ReleasePages(AccountOperations accounts, Store store)
             require(state.code() == RefusalCode.OWNER_DELETED ? RefusalCode.NONE : state.code());
             for (final Document document : state.documents())
             {
-                final ObjectNode item = reply.withArray("items").addObject().put("account", id)
+                final ObjectNode item = reply.withArray("items").addObject()
+                    .put("account", keys.containsKey(id) ? 0 : id).put("owner", keys.get(id))
                     .put("collection", Keyword.text(document.collection())).put("name", document.name())
                     .put("text", new String(document.contents(), UTF_8));
                 bytes += item.toString().length();

@@ -35,9 +35,9 @@ record Books(List<Document> documents)
     /** Has the key of a shared owner. */
     static final String KEY = "key";
 
-    static Change keyed(final String key)
+    static Change keyed(final String key, final long expectedVersion)
     {
-        return Change.put(StoreLimits.SERVICES, KEY, StoreLimits.ANY_VERSION, key.getBytes(UTF_8));
+        return Change.put(StoreLimits.SERVICES, KEY, expectedVersion, key.getBytes(UTF_8));
     }
 
     /** Returns the key of a shared owner, or an empty text. */

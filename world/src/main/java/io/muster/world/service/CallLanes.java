@@ -6,8 +6,10 @@ import io.muster.codecs.world.Owners;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /** Runs the calls of one owner in their order, and those of different owners side by side. Thread-safe. */
 final class CallLanes
@@ -63,10 +65,14 @@ final class CallLanes
 
     private void start(final Waiting call)
     {
-        new Execution(parts, call.request).start().thenAccept((reply) ->
+        final List<Waiting> first = call.request.question() == null ? List.of(call) : questionsOf(call.request.owner());
+        final CompletableFuture<List<Reply>> ended = first.size() == 1 ?
+            new Execution(parts, call.request).start().thenApply(List::of) :
+            new QuestionBatch(parts, first.stream().map(Waiting::request).toList()).start();
+        ended.thenAccept((replies) ->
         {
-            final Waiting next = advance(call.request);
-            call.reply.complete(reply);
+            final Waiting next = advance(call.request, replies.size());
+            IntStream.range(0, replies.size()).forEach((i) -> first.get(i).reply.complete(replies.get(i)));
             if (next != null)
             {
                 start(next);
@@ -74,16 +80,23 @@ final class CallLanes
         });
     }
 
-    /** A check changes nothing, so it has no place in the order. */
-    private synchronized Waiting advance(final Request ended)
+    /** Returns the questions at the head of a lane. */
+    private synchronized List<Waiting> questionsOf(final long owner)
     {
-        calls--;
+        return lanes.get(owner).stream().takeWhile((it) -> it.request.question() != null)
+            .limit(QuestionBatch.QUESTIONS_MAX).toList();
+    }
+
+    /** A check changes nothing, so it has no place in the order. */
+    private synchronized Waiting advance(final Request ended, final int count)
+    {
+        calls -= count;
         if (ended.isCheck())
         {
             return null;
         }
         final Deque<Waiting> lane = lanes.get(ended.owner());
-        lane.remove();
+        IntStream.range(0, count).forEach((i) -> lane.remove());
         if (lane.isEmpty())
         {
             lanes.remove(ended.owner());

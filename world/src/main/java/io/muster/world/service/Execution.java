@@ -48,6 +48,11 @@ final class Execution
     /** The name of the method for the ledger and the statistics. */
     final String label;
 
+    /** The plan that was committed, or null. */
+    Plan applied;
+
+    /** Takes the place of the store for the owner, in a {@link QuestionBatch}; or null. */
+    private final OwnerDraft draft;
     private final Set<Long> reserved = new TreeSet<>();
     private final ServiceParts parts;
     private final Draws draws;
@@ -64,6 +69,12 @@ final class Execution
 
     Execution(final ServiceParts parts, final Request request)
     {
+        this(parts, request, null);
+    }
+
+    Execution(final ServiceParts parts, final Request request, final OwnerDraft draft)
+    {
+        this.draft = draft;
         this.parts = parts;
         this.request = request;
         id = parts.environment.nextId();
@@ -88,19 +99,21 @@ final class Execution
         return Futures.DONE.thenCompose((ignored) -> read())
             .thenCompose((it) -> Asks.isPointer(it) ? parts.asks.replyTo(request, it, ask) : Futures.of(it))
             .exceptionally((error) -> Reply.of(ReadRefusal.codeOf(error, RefusalCode.STORE_REJECTED)))
-            .thenApply((reply) ->
-            {
-                if (runs > 0 || reply.code() != RefusalCode.NONE)
-                {
-                    parts.statistics.count(label, reply, parts.pauses.nowNs() - beganNs);
-                }
-                return reply;
-            });
+            .thenApply((reply) -> draft == null ? count(reply) : reply);
+    }
+
+    Reply count(final Reply reply)
+    {
+        if (runs > 0 || reply.code() != RefusalCode.NONE)
+        {
+            parts.statistics.count(label, reply, parts.pauses.nowNs() - beganNs);
+        }
+        return reply;
     }
 
     private CompletableFuture<Reply> read()
     {
-        return wants.read().thenCompose((input) ->
+        return wants.read(draft).thenCompose((input) ->
         {
             final OwnerState state = input.state;
             final Books books = Books.of(state);
@@ -124,7 +137,7 @@ final class Execution
                     .thenCompose((created) -> created.mayPass() && !books.has(Books.OVERTAKEN) ?
                     afterFailedCreation(created) : read());
             }
-            unfinished = parts.deliveries.unfinished(books);
+            unfinished = draft == null ? parts.deliveries.unfinished(books) : List.of();
             draws.load(books, label);
 
             return run(input);
@@ -196,6 +209,9 @@ final class Execution
             return refuse(run.code(), run.code() == RefusalCode.CALL_FAILED && run.text().isEmpty() ?
                 "call " + id + " has failed" : run.text());
         }
+        // A reservation waits for the commit of an earlier one, which may be in the same batch.
+        Futures.require(
+            draft == null || run.all(EffectKind.CLAIM).isEmpty() ? RefusalCode.NONE : RefusalCode.STORE_AWAY);
         final Plan plan = new Plan(parts, this, input, run);
         return plan.prepare().handle((ignored, error) ->
         {
@@ -219,8 +235,12 @@ final class Execution
             {
                 return Futures.of(freeing(Reply.of(outcome.earlier(), request.digest())));
             }
-            parts.deliveries.deliverAfter(request.owner(), unfinished, plan.ready);
-            plan.startWaitingWork();
+            applied = plan;
+            if (draft == null)
+            {
+                parts.deliveries.deliverAfter(request.owner(), unfinished, plan.ready);
+                plan.startWaitingWork();
+            }
             ask = plan.shared.stored(outcome.version());
             return Futures.of(reply);
         });
@@ -230,7 +250,7 @@ final class Execution
     {
         if (code == RefusalCode.VERSION_CONFLICT)
         {
-            return afterConflict();
+            return draft == null ? afterConflict() : Futures.of(Reply.of(RefusalCode.STORE_AWAY));
         }
         if (code == RefusalCode.DOCUMENT_IN_PLAY &&
             parts.pauses.nowNs() - beganNs < RunClock.INSTANCE.stretch(SEAT_WAIT_NS))
@@ -330,8 +350,9 @@ final class Execution
                 .ifPresent((job) -> changes.add(Jobs.next(job, parts.environment, parts.nowMs())));
         }
         changes.addAll(effects);
-        return parts.store.commit(new Commit(request.owner(), id, reads, changes, request.list() == null ? null :
+        final Commit commit = new Commit(request.owner(), id, reads, changes, request.list() == null ? null :
             Request.receiptOf(request.list(), request.receipt(), reply.toReceipt(request.digest())), isUnseated,
-            request.trigger() == Trigger.PLAYER));
+            request.trigger() == Trigger.PLAYER);
+        return draft == null ? parts.store.commit(commit) : Futures.of(draft.apply(commit));
     }
 }

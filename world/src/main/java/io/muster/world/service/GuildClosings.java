@@ -49,10 +49,14 @@ record GuildClosings(ServiceParts parts, Closings closings)
         return Futures.each(state.documents(), (it) ->
         {
             final Document giver = books.get(giverOf(it.collection(), it.name()));
-            return giver.version() == StoreLimits.ABSENT ? Futures.DONE :
-                parts.deliveries.commit(Commit.of(guild, Books.delete(it), Books.delete(giver),
-                parts.gifts.taskOf(0, Books.ownerOf(Task.read(giver.contents(), Long.class)),
-                new Goods.Paper(Keyword.text(it.collection()), it.name(), new String(it.contents(), UTF_8)))
+            if (giver.version() == StoreLimits.ABSENT)
+            {
+                return Futures.DONE;
+            }
+            final Goods.Paper paper =
+                new Goods.Paper(Keyword.text(it.collection()), it.name(), new String(it.contents(), UTF_8));
+            return parts.deliveries.commit(Commit.of(guild, Books.delete(it), Books.delete(giver),
+                parts.gifts.taskOf(0, Books.ownerOf(Task.read(giver.contents(), Long.class)), paper)
                 .put(parts.nowMs() + Plan.GRACE_MS)));
         });
     }

@@ -37,7 +37,8 @@ final class SharedEffects
         isGuild = Owners.guildIdOf(call.request.owner()) != 0;
         if (call.request.question() != null && !books.has(Books.KEY))
         {
-            plan.changes().add(Books.keyed(call.request.question().key()));
+            plan.changes().add(Books.keyed(call.request.question().key(), StoreLimits.ANY_VERSION));
+            OwnerSample.add(parts.store, call.request.question().key());
         }
     }
 
@@ -130,7 +131,19 @@ final class SharedEffects
             Futures.require(exists || !Catalog.Method.isCallable(call.request.trigger()) ?
                 RefusalCode.NONE : RefusalCode.RECEIVER_UNKNOWN);
             plan.later(exists ? Task.Sort.SEND : Task.Sort.RETURNED, receiver, timer.name(), timer.text(), null);
-            return exists ? parts.deliveries.commit(Commit.of(receiver, Books.keyed(it.name()))) : Futures.DONE;
+            return exists ? open(receiver, it.name()) : Futures.DONE;
+        });
+    }
+
+    private CompletableFuture<Void> open(final long owner, final String key)
+    {
+        return parts.store.commit(Commit.of(owner, Books.keyed(key, StoreLimits.ABSENT))).thenAccept((outcome) ->
+        {
+            if (outcome.code() != RefusalCode.VERSION_CONFLICT)
+            {
+                Futures.requireUnlessDeleted(outcome.code());
+                OwnerSample.add(parts.store, key);
+            }
         });
     }
 

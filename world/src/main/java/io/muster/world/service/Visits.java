@@ -19,6 +19,10 @@ record Visits(ServiceParts parts)
     /** The text of the task. @param after the last account that was visited. */
     record Progress(long visited, long after, String value)
     {
+        Progress behind(final List<Long> ids)
+        {
+            return new Progress(visited + ids.size(), ids.get(ids.size() - 1), value);
+        }
     }
 
     /** Visits one batch. The next batch follows after a pause of the same length, which belongs to the players. */
@@ -32,9 +36,8 @@ record Visits(ServiceParts parts)
         return Futures.orAway(parts.people.profiles().idsAfter(progress.after, BATCH_ACCOUNTS)).thenCompose((ids) ->
             ids.isEmpty() ? parts.deliveries.commit(Commit.of(owner, Books.delete(work.document())))
             .thenApply((ignored) -> Reply.OVER) : visit(ids, 0, send).thenCompose((reply) ->
-            reply.code() != RefusalCode.NONE ? Futures.of(reply) : proceed(owner, work,
-            new Progress(progress.visited + ids.size(), ids.get(ids.size() - 1), progress.value),
-            Math.max(0, parts.nowMs() - beganMs))));
+            reply.code() != RefusalCode.NONE ? Futures.of(reply) :
+            proceed(owner, work, progress.behind(ids), Math.max(0, parts.nowMs() - beganMs))));
     }
 
     private CompletableFuture<Reply> proceed(

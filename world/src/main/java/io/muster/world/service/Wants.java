@@ -50,7 +50,7 @@ final class Wants
     }
 
     /** Reads the input of the next run, with the owner's {@link Books}. The future never fails. */
-    CompletableFuture<RunInput> read()
+    CompletableFuture<RunInput> read(final OwnerDraft draftOrNull)
     {
         final Map<Long, Set<String>> names = new TreeMap<>();
         parts.collections.getOrDefault(label, Set.of()).forEach((it) -> names.put(it, new TreeSet<>()));
@@ -63,7 +63,8 @@ final class Wants
         final Set<String> assets = names.remove(Keyword.NONE);
         final Set<Long> withBooks = new HashSet<>(names.keySet());
         withBooks.add(StoreLimits.SERVICES);
-        return parts.store.read(request.owner(), 0, withBooks, isLarge && !assets.contains("") ? assets : null)
+        return (draftOrNull != null ? Futures.of(draftOrNull.state()) :
+            parts.store.read(request.owner(), 0, withBooks, isLarge && !assets.contains("") ? assets : null))
             .thenApply((state) -> new RunInput(state, names, assets, Stream.concat(facts.stream(),
             request.factsIn(Books.of(state)).entrySet().stream().map((it) -> factOf(it.getKey(), it.getValue())))
             .toList(), isLarge));

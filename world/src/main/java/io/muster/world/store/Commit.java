@@ -5,6 +5,7 @@ import io.muster.codecs.ChangeKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Changes of one owner that are applied only if what was read before is unchanged. Unlike a {@link Write}, a commit
@@ -14,6 +15,8 @@ import java.util.Set;
  * @param receipt       or null.
  * @param maySeatBeLost true if the account has no seat, so that a silent holder may be given up.
  * @param isOfPlayer    true if the player learns of the changes from its reply.
+ * @param followers     are applied in their order with this commit, all or none. Only their calls, changes and receipts
+ *                      count, and each receipt must be new and of this commit's list.
  */
 public record Commit(
     long owner,
@@ -22,7 +25,8 @@ public record Commit(
     List<Change> changes,
     Receipt receipt,
     boolean maySeatBeLost,
-    boolean isOfPlayer)
+    boolean isOfPlayer,
+    List<Commit> followers)
 {
     /**
      * Entries of the ledger that one commit adds while nodes of level 6 may share the store. More are refused with
@@ -49,6 +53,20 @@ public record Commit(
     /** The entry of a list by which a repeat is recognised, and which is appended with the changes. */
     public record Receipt(String list, Retention retention, NewEntry entry)
     {
+    }
+
+    /** Creates a commit without followers. */
+    public Commit(
+        final long owner, final long callId, final Reads reads, final List<Change> changes, final Receipt receipt,
+        final boolean maySeatBeLost, final boolean isOfPlayer)
+    {
+        this(owner, callId, reads, changes, receipt, maySeatBeLost, isOfPlayer, List.of());
+    }
+
+    /** Returns this commit and its followers. */
+    Stream<Commit> chain()
+    {
+        return Stream.concat(Stream.of(this), followers.stream());
     }
 
     /** Returns a commit whose changes have their own conditions, if any. */

@@ -18,6 +18,7 @@ final class CommitOperation extends Operation<CommitOutcome>
 {
     private final Commit commit;
     private final long holderLostAfterMs;
+    private final List<Change> changes;
     private final RefusalCode formCode;
 
     /** The collections of games and services that the commit changes. */
@@ -32,18 +33,20 @@ final class CommitOperation extends Operation<CommitOutcome>
         this.commit = commit;
         this.holderLostAfterMs = holderLostAfterMs;
         this.level = level;
+        changes = commit.chain().flatMap((it) -> it.changes().stream()).toList();
         formCode = level < Capability.LARGE_ACCOUNTS.level() && commit.entries() > Commit.ENTRIES_MAX ?
-            RefusalCode.PAYLOAD_TOO_LARGE : WriteDraft.checkForm(commit.changes());
+            RefusalCode.PAYLOAD_TOO_LARGE : WriteDraft.checkForm(changes);
         changed = changes().filter((it) -> it.kind() != ChangeKind.ADD && !StoreLimits.isInternal(it.collection()))
             .map(Change::collection).collect(Collectors.toSet());
         final Commit.Receipt receipt = commit.receipt();
         append = receipt == null ? null : new AppendOperation(new ListKey(owner, receipt.list()), receipt.retention(),
-            List.of(receipt.entry()), StoreLimits.RESULT_BYTES_MAX + ListEntry.BYTES_MAX);
+            commit.chain().map((it) -> it.receipt().entry()).toList(),
+            StoreLimits.RESULT_BYTES_MAX + ListEntry.BYTES_MAX);
     }
 
     private Stream<Change> changes()
     {
-        return formCode == RefusalCode.NONE ? commit.changes().stream() : Stream.empty();
+        return formCode == RefusalCode.NONE ? changes.stream() : Stream.empty();
     }
 
     @Override
@@ -74,6 +77,10 @@ final class CommitOperation extends Operation<CommitOutcome>
             return refuse(RefusalCode.OWNER_DELETED);
         }
         final ListChanges receipt = append == null ? null : receiptOf(rows);
+        if (!commit.followers().isEmpty() && (receipt == null || receipt.entries().size() <= commit.followers().size()))
+        {
+            return refuse(RefusalCode.VERSION_CONFLICT);
+        }
         if (append != null && receipt == null)
         {
             result = append.result.code() != RefusalCode.NONE ? CommitOutcome.refused(append.result.code()) :
@@ -95,16 +102,20 @@ final class CommitOperation extends Operation<CommitOutcome>
         }
 
         final WriteDraft draft = new WriteDraft(rows, -commit.callId(), nowMs);
-        final RefusalCode code = draft.apply(commit.changes(), false, balancesMax(rows));
+        RefusalCode code = draft.apply(commit.changes(), false, balancesMax(rows));
+        for (final Commit next : commit.followers())
+        {
+            code = code != RefusalCode.NONE ?
+                code : draft.next(-next.callId()).apply(next.changes(), false, balancesMax(rows));
+        }
         if (code != RefusalCode.NONE)
         {
             return refuse(code);
         }
-        final OwnerChanges changes = draft.changes(isOfSeat ? holder.overtaken() : holder, null);
-        result = new CommitOutcome(RefusalCode.NONE, null, changes.head().entries(), holder.isHeld(),
+        final OwnerChanges stored = draft.changes(isOfSeat ? holder.overtaken() : holder, null);
+        result = new CommitOutcome(RefusalCode.NONE, null, stored.head().entries(), holder.isHeld(),
             !isOfSeat && HeldCollections.watchesAny(rows, changed), draft.storedVersion());
-        return new OwnerChanges(changes.head(), null, changes.documents(), changes.balances(), changes.entries(),
-            receipt);
+        return new OwnerChanges(stored.head(), null, stored.documents(), stored.balances(), stored.entries(), receipt);
     }
 
     private ListChanges receiptOf(final OwnerRows rows)

@@ -19,10 +19,11 @@ final class WriteDraft
     private final Map<String, Long> balances = new HashMap<>();
     private final List<LedgerEntry> entries = new ArrayList<>();
     private final OwnerRows rows;
-    private final long instanceId;
     private final long nowMs;
 
     private OwnerHead.Usage usage;
+    private long instanceId;
+    private long nextVersion;
     private long storedVersion;
 
     WriteDraft(final OwnerRows rows, final long instanceId, final long nowMs)
@@ -31,6 +32,15 @@ final class WriteDraft
         this.instanceId = instanceId;
         this.nowMs = nowMs;
         usage = rows.head.usage();
+        nextVersion = rows.head.version() + 1;
+    }
+
+    /** Goes on with a further write, whose documents get a higher version. */
+    WriteDraft next(final long newInstanceId)
+    {
+        instanceId = newInstanceId;
+        nextVersion++;
+        return this;
     }
 
     /** Returns the refusal that does not depend on the owner's rows, or NONE. */
@@ -118,7 +128,7 @@ final class WriteDraft
         }
         if (change.kind() == ChangeKind.PUT)
         {
-            storedVersion = rows.head.version() + 1;
+            storedVersion = nextVersion;
             count(change, 1, change.contents().length);
             documents.put(key, new DocumentRow(storedVersion, change.contents().length, change.contents()));
         }

@@ -91,6 +91,34 @@ abstract class StoreContract
     }
 
     @Test
+    void shouldApplyACommitWithItsFollowersOrNothing()
+    {
+        assertEquals(RefusalCode.BALANCE_TOO_LOW, chain(5, -6).code());
+        assertEquals(RefusalCode.NONE, chain(5, -2).code());
+        assertEquals(RefusalCode.VERSION_CONFLICT, chain(7, -2).code());
+
+        assertEquals(Map.of("coins", 3L), read().balances());
+        assertEquals(List.of(8L, 15L), ledger().stream().map(LedgerEntry::callId).sorted().toList());
+        assertEquals(List.of(2L, 1L), read().documents().stream().map(Document::version).toList());
+        assertEquals(2, store.page(list(), ListRange.NONE).join().last());
+    }
+
+    /** Each amount is a commit with a document and a receipt of that number, and the call of that number plus ten. */
+    private CommitOutcome chain(final long... amounts)
+    {
+        final List<Commit> all = LongStream.of(amounts).mapToObj((it) -> new Commit(owner, it + 10, Commit.Reads.NONE,
+            List.of(Change.add("coins", it, ""), Change.put(SAVES, "n" + it, StoreLimits.ANY_VERSION, new byte[1])),
+            receiptOf(it), false, false)).toList();
+        return store.commit(new Commit(owner, amounts[0] + 10, Commit.Reads.NONE, all.get(0).changes(),
+            receiptOf(amounts[0]), false, false, all.subList(1, all.size()))).join();
+    }
+
+    private Commit.Receipt receiptOf(final long id)
+    {
+        return new Commit.Receipt(list().name(), new Retention(9, Retention.FOR_EVER), new NewEntry(id, new byte[1]));
+    }
+
+    @Test
     void shouldAppendAnEntryOnceAndPageBothWays()
     {
         assertEquals(new ListPage(RefusalCode.NONE, List.of(), 0, 0), store.page(list(), ListRange.after(0, 9)).join());

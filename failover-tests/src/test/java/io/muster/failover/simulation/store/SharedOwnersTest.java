@@ -17,12 +17,16 @@ import io.muster.game.shared.Question;
 import io.muster.game.shared.Search;
 import io.muster.game.shared.SearchPage;
 import io.muster.game.shared.SharedOwner;
+import io.muster.world.service.OwnerSample;
+import io.muster.world.service.Reply;
 import io.muster.world.store.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -55,6 +59,10 @@ class SharedOwnersTest
     }
 
     record Buy(long outcome) implements Question<Integer>
+    {
+    }
+
+    record Draw(long voucher) implements Question<Long>
     {
     }
 
@@ -99,6 +107,26 @@ class SharedOwnersTest
             call.give(call.callerId(), Sword.class, "sword");
             call.transfer(call.callerId(), "gold", call.paid("gold") - stock.price);
             return (int)(stock.left / buy.outcome);
+        }
+
+        @Callable
+        Answer<Long> draw(final Call call, final long voucher)
+        {
+            return call.ask(SharedOwner.of("stall", 1), new Draw(voucher));
+        }
+
+        /** Numbers the questions that it applies. A negative voucher costs what the stall lacks. */
+        @On(Hook.ASKED)
+        long onDraw(final Call call, final Draw draw)
+        {
+            call.grant("numbers", 1);
+            call.schedule("sweep", call.nowMs() + 30_000, new Sweep());
+            call.spend("gold", draw.voucher < 0 ? 1 : 0);
+            if (draw.voucher > 0)
+            {
+                call.claim("voucher-" + draw.voucher);
+            }
+            return call.balance("numbers");
         }
 
         @Callable
@@ -177,6 +205,23 @@ class SharedOwnersTest
         assertEquals(List.of(1, 2, 3), LongStream.rangeClosed(1, 50).boxed().flatMap(this::swordsOf)
             .map((it) -> JsonValues.read(new String(it.contents(), UTF_8), Sword.class).edge).sorted().toList());
         assertEquals(12, served.balance(Owners.ofShared("stall/1"), "gold"));
+    }
+
+    @Test
+    void shouldAnswerABatchAsIfEachQuestionRanAlone()
+    {
+        final List<Reply> replies = LongStream.rangeClosed(1, 60)
+            .mapToObj((id) -> served.order(id, "stall.draw", id % 10 == 0 ? 1 : id % 10 == 1 ? -1 : 0)).toList()
+            .stream().map(served::resultOf).toList();
+
+        assertEquals(Map.of(RefusalCode.NONE, 49L, RefusalCode.BALANCE_TOO_LOW, 6L, RefusalCode.KEY_CLAIMED, 5L),
+            replies.stream().collect(Collectors.groupingBy(Reply::code, Collectors.counting())));
+        assertEquals(49,
+            replies.stream().filter((it) -> it.code() == RefusalCode.NONE).map(Reply::text).distinct().count());
+        served.world.run(40_000);
+        assertEquals(Map.of("numbers", 49L, "stall/1", 1L),
+            served.store.rows().peek(Owners.ofShared("stall/1")).balances());
+        assertEquals(List.of("stall/1"), served.resultOf(OwnerSample.keys(served.store.rows())));
     }
 
     @Test
