@@ -7,6 +7,7 @@ import { element, render, toast } from './dom.js';
 import { playDungeon } from './dungeon.js';
 import { ROLES, type Role } from './figures.js';
 import dungeon from './generated/dungeon.js';
+import type { Notices } from './generated/services.js';
 import town from './generated/town.js';
 import { scene } from './scene.js';
 import { drawSquare, playTown } from './town.js';
@@ -43,6 +44,7 @@ function follow(client: Client): void {
     };
     client.follow(town, room => open(room, () => playTown(client, room)));
     client.follow(dungeon, room => open(room, () => playDungeon(client, room)));
+    client.services.watchNotices<Notices>(({ value }) => toast(`The auction house pays you ${value.gold} gold.`));
     client.on('travelFailed', toast);
     client.on('transferFailed', () => enterTown(client));
     client.tickets.on('ended', refusal => client.party.current && toast(refusal));

@@ -63,6 +63,9 @@ export class Panels {
 
     show(own: Citizen, gold: number): void {
         const { client } = this;
+        if (this.#open === 'auctions') {
+            this.#auctions.refresh();
+        }
         const values = [this.#open, own.gear, own.deepest, gold, this.#depth, this.#prices, this.#ranks, this.#isGuest,
             leads(client), client.party.current?.members.length, this.#auctions.seen];
         render('panel', values, () => !this.#open ? [] : [

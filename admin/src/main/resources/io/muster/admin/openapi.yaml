@@ -1273,6 +1273,19 @@ paths:
           description: The result.
           content: {application/json: {schema: {$ref: "#/components/schemas/MethodPage"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/services/owner:
+    get:
+      operationId: getSharedOwner
+      summary: The balances and documents of a shared owner, and at most 100 of its tasks.
+      x-role: operator
+      x-world-call: {name: SHARED_OWNER, page: /services/owner}
+      parameters:
+        - {name: key, in: query, required: true, description: Such as lot/4711., schema: {type: string, maxLength: 48}}
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/SharedOwner"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/services/failed-work:
     get:
       operationId: listFailedWork
@@ -3901,6 +3914,13 @@ components:
         - required: [items]
           properties:
             items: {type: array, items: {$ref: "#/components/schemas/Operation"}}
+    SharedOwner:
+      type: object
+      required: [balances, documents, work]
+      properties:
+        balances: {type: array, items: {$ref: "#/components/schemas/Balance"}}
+        documents: {type: array, items: {$ref: "#/components/schemas/Document"}}
+        work: {type: array, items: {$ref: "#/components/schemas/Work"}}
     WorkPage:
       allOf:
         - {$ref: "#/components/schemas/Page"}

@@ -94,6 +94,10 @@ public final class ServiceRehearsal
         complete(accountId, () ->
         {
             final CallResult ran = runOf(accountId, method, result);
+            if (!result.isEmpty() && result.get(0) instanceof Answer)
+            {
+                throw new IllegalArgumentException("the method asks a shared owner, so rehearse it with ask");
+            }
             // A test without the edition may leave out the service of a timer that never fires.
             return Editions.of(project) > 0 ? services.checkTimers(ran) : ran;
         });
@@ -323,11 +327,12 @@ public final class ServiceRehearsal
     /** In a cluster, a refused hook of a purchase is failed work. */
     private String fireHook(final long accountId, final CallEffect hook)
     {
-        final String code = services.find(hook.name(), "") == null ? CallResult.NONE :
-            apply(accountId, services.run(inputOf(accountId, hook.name(), "", hook.text())), false);
+        final CallResult result = services.run(inputOf(accountId, hook.name(), "", hook.text()));
+        final String code = services.find(hook.name(), "") == null ? CallResult.NONE : apply(accountId, result, false);
         if (!code.equals(CallResult.NONE) && !CallRules.mayPass(code))
         {
-            throw new IllegalStateException("the hook " + hook.name() + " is refused with " + code);
+            throw new IllegalStateException("the hook " + hook.name() + " is refused with " +
+                (code.equals(CallResult.DECLINED) ? result.text() : code));
         }
         return code;
     }

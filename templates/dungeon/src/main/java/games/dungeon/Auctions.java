@@ -6,6 +6,7 @@ import io.muster.game.Saved;
 import io.muster.game.service.Call;
 import io.muster.game.service.Callable;
 import io.muster.game.service.Hook;
+import io.muster.game.service.Notice;
 import io.muster.game.service.On;
 import io.muster.game.service.Service;
 import io.muster.game.shared.Answer;
@@ -26,11 +27,11 @@ final class Auctions
 
     /** A bid of the price buys at once. A lot that has closed has the seller 0. */
     @Saved
-    record Lot(long seller, Rune rune, @Listed int price, int bid, long bidder)
+    record Lot(long seller, Rune rune, @Listed int price, int bid, long bidder, long endsMs)
     {
         static Lot initial()
         {
-            return new Lot(0, new Rune(Upgrade.WEAPON, 0), 0, 0, 0);
+            return new Lot(0, new Rune(Upgrade.WEAPON, 0), 0, 0, 0, 0);
         }
     }
 
@@ -54,6 +55,11 @@ final class Auctions
     {
     }
 
+    @Notice
+    record Paid(long gold)
+    {
+    }
+
     record Expiry()
     {
     }
@@ -62,7 +68,7 @@ final class Auctions
     @Callable
     Page browse(final Call call, final String after)
     {
-        final SearchPage<Lot> page = call.list(Search.of(Lot.class, "price").after(after).size(8));
+        final SearchPage<Lot> page = call.list(Search.of(Lot.class, "price").after(after).size(6));
         final Map<Long, String> names = call.names(page.found().values().stream().map(Lot::seller).toList());
         return new Page(page.found().entrySet().stream().map((it) ->
             new Shown(it.getKey().id(), names.getOrDefault(it.getValue().seller, ""), it.getValue())).toList(),
@@ -93,7 +99,8 @@ final class Auctions
     @On(Hook.ASKED)
     String onSell(final Call call, final Sell sell)
     {
-        call.save(new Lot(call.callerId(), call.received(Rune.class).values().iterator().next(), sell.price, 0, 0));
+        final Rune rune = call.received(Rune.class).values().iterator().next();
+        call.save(new Lot(call.callerId(), rune, sell.price, 0, 0, call.nowMs() + DAY_MS));
         call.schedule("end", call.nowMs() + DAY_MS, new Expiry());
         return call.owner().id();
     }
@@ -106,7 +113,7 @@ final class Auctions
         call.require(lot.seller != 0, "GONE");
         call.require(gold > lot.bid && gold <= lot.price && call.callerId() != lot.seller, "BAD_BID");
         pay(call, lot.bidder, lot.bid);
-        call.save(new Lot(lot.seller, lot.rune, lot.price, (int)gold, call.callerId()));
+        call.save(new Lot(lot.seller, lot.rune, lot.price, (int)gold, call.callerId(), lot.endsMs));
         if (gold == lot.price)
         {
             close(call, call.callerId(), lot.seller, gold);
@@ -142,6 +149,7 @@ final class Auctions
         if (gold > 0)
         {
             call.transfer(accountId, Camp.GOLD, gold);
+            call.notify(accountId, new Paid(gold));
         }
     }
 }

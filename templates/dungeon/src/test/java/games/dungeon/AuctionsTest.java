@@ -1,7 +1,6 @@
 package games.dungeon;
 
 import games.dungeon.Camp.Rune;
-import io.muster.game.Change;
 import io.muster.game.ServiceRehearsal;
 import io.muster.game.service.CallRefusal;
 import org.junit.jupiter.api.Test;
@@ -24,12 +23,16 @@ class AuctionsTest
     private final ServiceRehearsal services = new ServiceRehearsal(Camp.class, Auctions.class);
     private final String lot;
 
-    /** Each player has 60 gold, and Ann has listed a rune for 50. */
+    /** Each player has 60 gold, whatever its welcome was, and Ann has listed a rune for 50. */
     AuctionsTest()
     {
-        services.store().preset(ANN, Change.grant("gold", 150, "for a rune"));
-        final String rune = services.call(ANN, new Camp()::forge);
-        lot = services.ask(ANN, (call) -> house.sell(call, rune, 50));
+        List.of(ANN, BOB, CLEO).forEach((it) -> services.run(it, (call) ->
+        {
+            call.spend("gold", call.balance("gold"));
+            call.grant("gold", 60);
+        }));
+        services.run(ANN, (call) -> call.save("old", new Rune(Camp.Upgrade.ARMOR, 2)));
+        lot = services.ask(ANN, (call) -> house.sell(call, "old", 50));
     }
 
     @Test

@@ -70,9 +70,11 @@ public final class ReplayCallCommand implements MusterCommand
     {
         final CallReplay replay = CallReplay.of(captures, callId);
         final CallInput input = replay.input();
-        print(String.format(Locale.ROOT, "%s %s of account %d at %s, version %s",
+        print(String.format(Locale.ROOT, "%s %s of %s at %s, version %s",
             input.trigger().toLowerCase(Locale.ROOT), input.name(),
-            input.account().id(), Instant.ofEpochMilli(input.nowMs()), Keyword.text(replay.version())));
+            Optional.ofNullable(input.account().document(CallInput.FACTS, "owner")).map((it) -> it.text())
+            .orElse("account " + input.account().id()),
+            Instant.ofEpochMilli(input.nowMs()), Keyword.text(replay.version())));
         print("  arguments " + input.arguments());
         print("  balances " + input.account().balances());
         input.account().documents().stream().filter((it) -> it.version() != 0)

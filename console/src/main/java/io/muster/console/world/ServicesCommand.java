@@ -1,12 +1,15 @@
 package io.muster.console.world;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.MusterCommand;
 import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.world.WorldCall;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
+import java.io.PrintWriter;
 import java.util.stream.Collectors;
 
 /** {@code muster services}. */
@@ -14,15 +17,35 @@ import java.util.stream.Collectors;
     name = "services",
     header = "List the methods of the services, with their calls and refusals.",
     description = "The counts are since the start of each world node.",
-    footer = "  ./muster services")
+    footer = {"  ./muster services", "  ./muster services lot/4711"})
 public final class ServicesCommand implements MusterCommand
 {
     @Mixin
     private WorldOptions options;
 
+    @Parameters(arity = "0..1", paramLabel = "OWNER", description = "show what this shared owner has instead")
+    private String owner;
+
+    private static void printOwner(final JsonNode it, final PrintWriter out)
+    {
+        WorldText.table(out, it.path("balances"), "asset amount");
+        WorldText.table(out, it.path("documents"), "collection name version text");
+        WorldText.table(out, it.path("work"), "id kind name key state due=@dueMs code value");
+        if (it.valueStream().allMatch(JsonNode::isEmpty))
+        {
+            out.println("The owner has nothing.");
+        }
+    }
+
     @Override
     public Integer call()
     {
+        if (owner != null)
+        {
+            options.print(options.call(WorldCall.SHARED_OWNER, Cluster.arguments().put("key", owner)),
+                ServicesCommand::printOwner);
+            return 0;
+        }
         options.print(options.call(WorldCall.SERVICES, Cluster.arguments()), (page, out) ->
         {
             page.path("items").forEach((it) -> ((ObjectNode)it).put("counts", it.path("results").propertyStream()

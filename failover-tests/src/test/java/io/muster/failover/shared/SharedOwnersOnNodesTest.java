@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A guild's vault, a visit, and what a call reads of others, with the master's real tables. */
 @OnSharedCluster
@@ -80,6 +81,7 @@ class SharedOwnersOnNodesTest
 
             assertEquals("2", resultOf(bob.services().call("vault.store", store)));
             awaitAbout(ada, bob, "VaultBob true 0 [] 2 Optional[40] Optional.empty Optional.empty");
+            assertTrue(operator.run("services guild/" + guild).matches("(?s).*gold +2.*relic +main.*age.*"));
             resultOf(ada.guild().disband());
 
             awaitAbout(ada, bob, "VaultBob true 0 [] 0 Optional[40] Optional.empty Optional[Relic[age=9]]");

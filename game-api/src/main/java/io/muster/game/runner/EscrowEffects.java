@@ -104,7 +104,7 @@ final class EscrowEffects
     {
         final String collection = SavedDocuments.collectionOf(record);
         final Document document = call.document(collection, name);
-        call.refuseUnless(document != null, "DOCUMENT_UNKNOWN", "");
+        call.refuseUnless(document != null, "DOCUMENT_UNKNOWN", "there is no such " + collection + " to give");
         SavedDocuments.read(record, document);
         final byte[] contents = call.within(document.text()).getBytes(UTF_8);
         packedDocuments += receiver == 0 ? 1 : 0;

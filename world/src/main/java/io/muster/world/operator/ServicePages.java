@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ValueStringEncoder;
 import io.muster.codecs.frame.RefusalSentences;
+import io.muster.codecs.world.Owners;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.account.AccountOperations;
 import io.muster.world.service.Reply;
@@ -17,14 +18,31 @@ import java.nio.charset.StandardCharsets;
 
 import static io.muster.node.text.PlainJson.JSON;
 
-/** The commands that list and call services, and that correct a document. */
+/** The commands that list and call services, show a shared owner, and correct a document. */
 public record ServicePages(Services services, AccountOperations accounts, Store store)
 {
+    private static final int WORK_MAX = 100;
+
     public void addTo(final OperatorPages pages)
     {
         pages.addReport("/services/list", services::describe);
+        pages.add("/services/owner", this::owner);
         pages.add("/services/call", this::call);
         pages.add("/accounts/put_document", OperatorPages.DOCUMENT_BODY_BYTES_MAX, this::putDocument);
+    }
+
+    private ObjectNode owner(final JsonNode request)
+    {
+        final String key = request.path("key").asText();
+        if (!key.matches("guild/[0-9]{1,16}|(?!guild/)[a-z0-9-]{1,12}/.+"))
+        {
+            throw ErrorCode.OPTION_INVALID.exception("a shared owner is a kind, a slash and an id, such as lot/4711");
+        }
+        final long owner = Owners.ofShared(key);
+        final Holdings holdings = new Holdings(store);
+        return holdings.summary(owner).retain("balances")
+            .<ObjectNode>set("documents", holdings.documents(owner).get("items"))
+            .set("work", OperatorPages.await(services.work().of(owner, 0, WORK_MAX)).get("items"));
     }
 
     /** The refusal of a method is its result, which a repeat gets again. Any other failure is an error. */

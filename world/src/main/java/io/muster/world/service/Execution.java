@@ -284,10 +284,10 @@ final class Execution
     /** Ends without effects. A timer or a hook stays if it may pass later, and a check has nothing to store. */
     private CompletableFuture<Reply> refuse(final RefusalCode code, final String text)
     {
-        final Reply reply = CallRules.isOfMoney(request.trigger().name()) && !CallRules.mayPass(code.name()) ?
-            new Reply(RefusalCode.CALL_FAILED, "the hook is refused with " + (code + " " + text).strip(), id, false,
-            false) : new Reply(code, text, id, false, false);
-        if (runs > 0)
+        final boolean isOwed = CallRules.isOfMoney(request.trigger().name()) && !CallRules.mayPass(code.name());
+        final Reply reply = new Reply(isOwed ? RefusalCode.CALL_FAILED : code, !isOwed ? text :
+            "the hook is refused with " + (code == RefusalCode.CALL_DECLINED ? text : code), id, false, false);
+        if (runs > 0 && (isOwed || reply.isMisfit() || code == RefusalCode.METHOD_UNKNOWN))
         {
             parts.faults.report(this, reply, runnerId);
         }

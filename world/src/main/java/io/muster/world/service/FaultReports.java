@@ -1,7 +1,6 @@
 package io.muster.world.service;
 
 import io.muster.codecs.CallFaultedEncoder;
-import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
 
 import java.util.HashMap;
@@ -31,8 +30,7 @@ final class FaultReports
     {
         final Request request = call.request;
         final int nodeId = runnerId > 0 ? runnerId : parts.catalog.anyNode();
-        if (!reply.isMisfit() && reply.code() != RefusalCode.METHOD_UNKNOWN || request.isCheck() ||
-            Catalog.Method.isCallable(request.trigger()) ||
+        if (request.isCheck() || Catalog.Method.isCallable(request.trigger()) ||
             request.trigger() == Trigger.ASKED || nodeId == 0 || !parts.keepsWork())
         {
             return;

@@ -106,12 +106,18 @@ final class Purchases
     CompletableFuture<Void> keep(final long accountId, final Task purchase)
     {
         final Sale sale = Task.read(purchase.text(), Sale.class);
-        return parts.store.append(new ListKey(accountId, StoreLimits.PURCHASES), OF_ACCOUNT,
-            List.of(new NewEntry(purchase.id(), purchaseOf(sale).getBytes(UTF_8))))
-            .thenAccept((outcome) -> Futures.requireUnlessDeleted(outcome.code()))
+        return list(accountId, purchase.id(), Trigger.PURCHASED, sale)
             .thenCompose((ignored) -> change(purchase.account(), Change.put(StoreLimits.SERVICES, BOUGHT,
             StoreLimits.ABSENT, Task.bytesOf(new Bought(accountId, sale, purchase.id(), false)))))
             .thenAccept((code) -> Futures.require(code == RefusalCode.VERSION_CONFLICT ? RefusalCode.NONE : code));
+    }
+
+    /** Enters a purchase or its refund in the list that an export shows. */
+    private CompletableFuture<Void> list(final long accountId, final long id, final Trigger hook, final Sale sale)
+    {
+        return parts.store.append(new ListKey(accountId, StoreLimits.PURCHASES), OF_ACCOUNT,
+            List.of(new NewEntry(id, (hook + " " + purchaseOf(sale)).getBytes(UTF_8))))
+            .thenAccept((outcome) -> Futures.requireUnlessDeleted(outcome.code()));
     }
 
     /** Notes what a store says, unless it has said something later. Nobody may have redeemed the purchase yet. */
@@ -164,12 +170,13 @@ final class Purchases
     private CompletableFuture<Reply> tell(
         final long owner, final StoredTask work, final Document document, final Bought bought)
     {
-        final Task hook = Task.run(parts.environment.nextId(), parts.nowMs(),
-            bought.isRefunded ? Trigger.PURCHASED : Trigger.REFUNDED, "", purchaseOf(bought.sale));
+        final Trigger trigger = bought.isRefunded ? Trigger.PURCHASED : Trigger.REFUNDED;
+        final Task hook = Task.run(parts.environment.nextId(), parts.nowMs(), trigger, "", purchaseOf(bought.sale));
         final Change send = hook.as(Task.Sort.SEND, hook.id(), bought.accountId).put(parts.nowMs() + Plan.GRACE_MS);
-        return parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()), send,
+        return list(bought.accountId, -bought.hookId, trigger, bought.sale)
+            .thenCompose((ignored) -> parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()), send,
             Change.put(StoreLimits.SERVICES, BOUGHT, document.version(),
-            Task.bytesOf(new Bought(bought.accountId, bought.sale, hook.id(), !bought.isRefunded)))))
+            Task.bytesOf(new Bought(bought.accountId, bought.sale, hook.id(), !bought.isRefunded))))))
             .thenCompose((ignored) -> parts.deliveries.deliverAll(owner, List.of(send)))
             .thenApply((ignored) -> Reply.OVER);
     }

@@ -18,6 +18,7 @@ public enum WorldCall
     CALL("POST /v1/accounts/{id}/call", "/services/call", null),
     CLUSTER_CALL("POST /v1/services/call", "/services/call", null),
     SERVICES("GET /v1/services", "/services/list", null),
+    SHARED_OWNER("GET /v1/services/owner", "/services/owner", null),
     FAILED_WORK("GET /v1/services/failed-work", "/services/failed_work", null),
     WORK("GET /v1/accounts/{id}/work", "/accounts/work", null),
     RETRY_WORK("POST /v1/accounts/{id}/retry-work", "/accounts/retry_work", OperationKind.CHANGE_ACCOUNT),
