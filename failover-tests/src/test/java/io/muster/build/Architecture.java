@@ -40,6 +40,9 @@ final class Architecture
     private static final String JSON = "io.muster.game.json";
 
     /** World nodes and rehearsals refuse by the same code. */
+    private static final String[] GAME_API = {
+        "io.muster.game", "io.muster.game.runner", "io.muster.game.service", "io.muster.game.shared",
+        "io.muster.game.web", "io.muster.game.purchase" };
     private static final String LIMITS = "io.muster.game.limit";
 
     /**
@@ -154,11 +157,10 @@ final class Architecture
     List<String> gameServerDependencies()
     {
         return Stream.of(
-            classes().that().resideInAnyPackage("io.muster.game", "io.muster.game.runner", "io.muster.game.service")
+            classes().that().resideInAnyPackage(GAME_API)
                 .and().haveNameNotMatching(".*\\.(Legacy(Game|Calls)|Description|Vocabulary|GameNode)")
-                .should().onlyDependOnClassesThat(resideInAnyPackage(
-                    "io.muster.game", "io.muster.game.runner", "io.muster.game.service", JSON, LIMITS,
-                    "io.muster.game.spi", "org.agrona..", "java..")
+                .should().onlyDependOnClassesThat(resideInAnyPackage(GAME_API)
+                    .or(resideInAnyPackage(JSON, LIMITS, "io.muster.game.spi", "org.agrona..", "java.."))
                     .or(describe("arrays", JavaClass::isArray)).or(VALUE_LIMITS)),
             noClasses().that().resideInAPackage("io.muster.game.samples..")
                 .should().dependOnClassesThat(resideInAnyPackage("io.aeron..", "io.muster.node..")))

@@ -332,7 +332,8 @@ public final class WorldFeatures
             missing.removeSoon(change.accountId());
         }
         return change.action() != GuildAction.DISBAND ? guildFeed.apply(entry) :
-            services.hooks().onDisbanded(change.guildId()).thenCompose((ignored) -> guildFeed.apply(entry));
+            services.hooks().onDisbanded(change.guildId(), change.accountId())
+            .thenCompose((ignored) -> guildFeed.apply(entry));
     }
 
     private CompletableFuture<?> on(final BanWantedDecoder score)

@@ -1,16 +1,16 @@
 package io.muster.failover.purchase;
 
-import io.muster.game.purchase.AppStore;
-import io.muster.game.web.WebResponse;
 import io.muster.node.error.CodedException;
 import io.muster.node.settings.Settings;
 import io.muster.world.outside.Hosts;
 import io.muster.world.outside.Hosts.HostRequest;
+import io.muster.world.outside.Hosts.HostResponse;
 import io.muster.world.outside.Outside;
 import io.muster.world.outside.OutsideSettings;
 import io.muster.world.purchase.InvalidReceipt;
 import io.muster.world.purchase.Seller;
 import io.muster.world.purchase.Sellers;
+import io.muster.world.purchase.StoreName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -59,9 +60,9 @@ class OutsideTest
 
         assertEquals(List.of("1 2 gems", "the purchase is of another app", "the purchase is refunded",
             "the purchase is of the sandbox", "1 2 gems", "the App Store has no such transaction",
-            "the proof is not the id of a transaction"), verdicts(outside, AppStore.APPLE, "1 2 3 4 5 6 ../1"));
+            "the proof is not the id of a transaction"), verdicts(outside, StoreName.APPLE, "1 2 3 4 5 6 ../1"));
         assertEquals(List.of("4 2 gems in the sandbox"),
-            verdicts(open(standIns.write(folder, true)), AppStore.APPLE, "4"));
+            verdicts(open(standIns.write(folder, true)), StoreName.APPLE, "4"));
     }
 
     @Test
@@ -70,11 +71,11 @@ class OutsideTest
         standIns.sellAtApple("Production", "1");
         standIns.chain = new AppleChain("1.2.840.113635.100.6.1.2");
         final Outside outside = open(standIns.write(folder, false));
-        assertEquals(List.of("later"), verdicts(outside, AppStore.APPLE, "1"));
+        assertEquals(List.of("later"), verdicts(outside, StoreName.APPLE, "1"));
 
         standIns.chain = new AppleChain(AppleChain.OF_STORE);
 
-        assertEquals(List.of("later"), verdicts(outside, AppStore.APPLE, "1"));
+        assertEquals(List.of("later"), verdicts(outside, StoreName.APPLE, "1"));
         assertEquals(List.of("purchases wait for the store APPLE: the App Store has not signed the reply"), warnings);
     }
 
@@ -89,10 +90,10 @@ class OutsideTest
 
         assertEquals(List.of("GPA.a 3 gems", "later", "the purchase is cancelled or refunded",
             "the purchase is of the sandbox", "Google Play has no such purchase", "the proof is not a purchase token"),
-            verdicts(outside, AppStore.GOOGLE, "a b c d e .."));
+            verdicts(outside, StoreName.GOOGLE, "a b c d e .."));
         assertEquals(List.of(), warnings);
         standIns.isAway = true;
-        assertEquals(List.of("later"), verdicts(outside, AppStore.GOOGLE, "a"));
+        assertEquals(List.of("later"), verdicts(outside, StoreName.GOOGLE, "a"));
     }
 
     @Test
@@ -103,9 +104,14 @@ class OutsideTest
         standIns.sellAtGoogle("1", "PURCHASED");
         standIns.refunded.addAll(List.of("other", "1"));
 
-        for (final AppStore store : List.of(AppStore.APPLE, AppStore.GOOGLE))
+        for (final StoreName store : List.of(StoreName.APPLE, StoreName.GOOGLE))
         {
-            final List<Seller.Refund> refunds = sellers.ask(store, (it) -> it.refundsSince(0)).join();
+            final List<Seller.Refund> refunds = new ArrayList<>();
+            sellers.ask(store, (it) ->
+            {
+                it.addRefunds(0, refunds);
+                return true;
+            }).join();
             assertEquals(sellers.ask(store, (it) -> it.verify("1")).join().key(),
                 refunds.get(refunds.size() - 1).key());
         }
@@ -116,8 +122,8 @@ class OutsideTest
     {
         final Hosts hosts = open(standIns.write(folder, false)).hosts();
 
-        assertEquals(List.of(WebResponse.of(200, "you sent Bearer ***"), WebResponse.of(307, "307"),
-            new WebResponse(200, "", "BODY_TOO_LARGE")), Stream.of("/a?b=c", "/moved", "/long")
+        assertEquals(List.of(new HostResponse(200, "you sent Bearer ***", ""), new HostResponse(307, "307", ""),
+            new HostResponse(200, "", "BODY_TOO_LARGE")), Stream.of("/a?b=c", "/moved", "/long")
             .map((it) -> hosts.send("crm", new HostRequest("DELETE", it, "", ""), "1", Long.MAX_VALUE).join())
             .toList());
         assertEquals("DELETE /crm/a?b=c Bearer " + StandIns.SECRET + " ", standIns.received.get(0));
@@ -147,7 +153,7 @@ class OutsideTest
             .open(System::currentTimeMillis, warnings::add);
     }
 
-    private static List<String> verdicts(final Outside outside, final AppStore store, final String proofs)
+    private static List<String> verdicts(final Outside outside, final StoreName store, final String proofs)
     {
         return Stream.of(proofs.split(" ")).map((proof) -> outside.sellers().ask(store, (it) -> it.verify(proof))
             .handle((sale, error) -> error != null ?

@@ -52,11 +52,11 @@ public final class ListingIndex
         }
     }
 
-    /** Returns some fields of a document. An older document may lack a field. */
+    /** Returns some fields of a document. A field that it lacks is an empty text, which also counts as 0 and false. */
     public static Map<String, Object> fieldsOf(final Map<?, ?> document, final List<?> names)
     {
-        return names.stream().map(Object::toString).filter((it) -> document.get(it) != null)
-            .collect(Collectors.toMap((it) -> it, document::get));
+        return names.stream().map(Object::toString)
+            .collect(Collectors.toMap((it) -> it, (it) -> document.get(it) == null ? "" : document.get(it)));
     }
 
     /** Lists an owner. @param fields null to remove the owner. */
@@ -80,7 +80,7 @@ public final class ListingIndex
     private static Optional<Place> placeOf(final String key, final Map<String, Object> fields, final String name)
     {
         return Optional.ofNullable(
-            fields != null && fields.get(name) instanceof Long number ? new Place(number, key) : null);
+            fields != null && zeroed(fields.get(name)) instanceof Long number ? new Place(number, key) : null);
     }
 
     /**
@@ -111,14 +111,25 @@ public final class ListingIndex
         return found;
     }
 
+    private static Object zeroed(final Object value)
+    {
+        return "".equals(value) ? (Object)0L : value;
+    }
+
+    private static boolean matches(final Object value, final List<?> values)
+    {
+        return values.contains(value) || "".equals(value) && (values.contains(0L) || values.contains(false));
+    }
+
     private static boolean fits(final Map<String, Object> fields, final List<?> conditions)
     {
         for (final Object it : conditions)
         {
             final List<?> condition = (List<?>)it;
             final Object value = fields.get(condition.get(0));
-            if (condition.get(1) instanceof List<?> values ? value == null || !values.contains(value) :
-                !(value instanceof Long number) || number < (Long)condition.get(1) || number > (Long)condition.get(2))
+            if (condition.get(1) instanceof List<?> values ? value == null || !matches(value, values) :
+                !(zeroed(value) instanceof Long number) ||
+                number < (Long)condition.get(1) || number > (Long)condition.get(2))
             {
                 return false;
             }

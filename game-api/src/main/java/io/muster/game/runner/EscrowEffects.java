@@ -170,6 +170,7 @@ final class EscrowEffects
         final Map<String, T> values = new TreeMap<>();
         receivedNames.getOrDefault(SavedDocuments.collectionOf(record), List.of())
             .forEach((name) -> values.put(name, call.load(record, name)));
+        values.keySet().forEach((name) -> call.relist(record, name));
         return values;
     }
 }

@@ -1,7 +1,5 @@
 package io.muster.world.outside;
 
-import io.muster.game.web.WebResponse;
-
 import java.util.concurrent.CompletableFuture;
 
 /** Sends the requests of services. Any thread may call the methods. */
@@ -9,6 +7,11 @@ public interface Hosts
 {
     /** @param target the encoded path and query. */
     record HostRequest(String method, String target, String type, String body)
+    {
+    }
+
+    /** The fields of the game API's {@code WebResponse}. */
+    record HostResponse(int status, String body, String failure)
     {
     }
 
@@ -20,5 +23,5 @@ public interface Hosts
      *
      * @param key equal in all attempts of the request.
      */
-    CompletableFuture<WebResponse> send(String host, HostRequest request, String key, long beginByMs);
+    CompletableFuture<HostResponse> send(String host, HostRequest request, String key, long beginByMs);
 }

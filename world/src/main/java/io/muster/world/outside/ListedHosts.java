@@ -1,13 +1,17 @@
 package io.muster.world.outside;
 
 import io.muster.game.service.Call;
-import io.muster.game.web.WebResponse;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
 import io.muster.world.outside.Hosts.HostRequest;
+import io.muster.world.outside.Hosts.HostResponse;
 import org.agrona.concurrent.EpochClock;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +28,7 @@ record ListedHosts(Map<String, ListedHost> hosts, Function<String, Executor> thr
 {
     private static final HttpCaller HTTP =
         HttpCaller.of(5_000).withReplyTimeout(10_000).withReplyBytesMax(Call.VALUE_BYTES_MAX);
-    /** A shorter word of a header is no secret, such as {@code Bearer}. */
+    /** A shorter word of a header or a URL is no secret, such as {@code Bearer}. */
     private static final int SECRET_LENGTH_MIN = 12;
 
     record ListedHost(String url, Map<String, String> headers)
@@ -47,9 +51,15 @@ record ListedHosts(Map<String, ListedHost> hosts, Function<String, Executor> thr
         {
             final Stream<String> ofHeaders = headers.entrySet().stream()
                 .filter((it) -> !it.getKey().matches("(?i)accept.*|user-agent"))
-                .flatMap((it) -> Stream.of(it.getValue().split(" ")));
-            return Stream.concat(ofHeaders, Stream.of(url.split("[?&][^=&]*=")).skip(1))
-                .filter((it) -> it.length() >= SECRET_LENGTH_MIN)
+                .flatMap((it) -> Stream.of(it.getValue().split("[ ;,\"]")))
+                .flatMap((it) -> Stream.concat(Stream.of(it), Stream.of(it.split("="))));
+            final URI uri = URI.create(url);
+            final Stream<String> ofUrl = Stream.of((uri.getRawPath() + "&" + uri.getRawQuery()).split("[/&]"))
+                .map((it) -> it.replaceFirst("^[^=]*=", ""))
+                .flatMap((it) -> Stream.of(it, URLDecoder.decode(it, UTF_8)));
+            return Stream.concat(ofHeaders, ofUrl).filter((it) -> it.length() >= SECRET_LENGTH_MIN)
+                .flatMap((it) -> Stream.of(it, it.replace("/", "\\/"), URLEncoder.encode(it, UTF_8)))
+                .sorted(Comparator.comparing(String::length).reversed())
                 .reduce(text, (left, secret) -> left.replace(secret, "***"));
         }
     }
@@ -61,7 +71,7 @@ record ListedHosts(Map<String, ListedHost> hosts, Function<String, Executor> thr
     }
 
     @Override
-    public CompletableFuture<WebResponse> send(
+    public CompletableFuture<HostResponse> send(
         final String host, final HostRequest request, final String key, final long beginByMs)
     {
         return CompletableFuture.completedFuture(hosts.get(host)).thenApplyAsync((listed) ->
@@ -74,7 +84,7 @@ record ListedHosts(Map<String, ListedHost> hosts, Function<String, Executor> thr
         }, threads.apply("host-" + host));
     }
 
-    private static WebResponse exchange(final ListedHost host, final HostRequest request, final String key)
+    private static HostResponse exchange(final ListedHost host, final HostRequest request, final String key)
     {
         final Map<String, String> headers = new HashMap<>(host.headers);
         final boolean hasBody = request.method().startsWith("P");
@@ -87,15 +97,15 @@ record ListedHosts(Map<String, ListedHost> hosts, Function<String, Executor> thr
         {
             final HttpReply reply = HTTP.send(request.method(), host.urlOf(request.target()), headers,
                 hasBody ? request.body().getBytes(UTF_8) : null);
-            return WebResponse.of(reply.status(), host.withoutSecrets(reply.text()));
+            return new HostResponse(reply.status(), host.withoutSecrets(reply.text()), "");
         }
         catch (final HttpCaller.LongReply ex)
         {
-            return new WebResponse(ex.status, "", "BODY_TOO_LARGE");
+            return new HostResponse(ex.status, "", "BODY_TOO_LARGE");
         }
         catch (final IOException ex)
         {
-            return new WebResponse(0, "", "NO_REPLY");
+            return new HostResponse(0, "", "NO_REPLY");
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.muster.world.outside;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.game.purchase.AppStore;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.SecretFile;
@@ -14,7 +13,7 @@ import io.muster.world.purchase.GoogleStore;
 import io.muster.world.purchase.PretendedStore;
 import io.muster.world.purchase.Seller;
 import io.muster.world.purchase.Sellers;
-import io.netty.util.concurrent.DefaultThreadFactory;
+import io.muster.world.purchase.StoreName;
 import org.agrona.concurrent.EpochClock;
 
 import java.io.ByteArrayInputStream;
@@ -66,18 +65,18 @@ public final class OutsideSettings
         final Contents contents = file.as(Contents.class);
         final Map<String, ListedHosts.ListedHost> hosts = Objects.requireNonNullElse(contents.hosts, Map.of());
         hosts.forEach((name, host) -> check(file, name, host));
-        final Map<AppStore, Seller> sellers = new HashMap<>();
+        final Map<StoreName, Seller> sellers = new HashMap<>();
         if (pretends)
         {
-            sellers.put(AppStore.PRETENDED, new PretendedStore());
+            sellers.put(StoreName.PRETENDED, new PretendedStore());
         }
         if (contents.apple != null)
         {
-            sellers.put(AppStore.APPLE, sellerOf(file, "/apple", () -> appleOf(file, contents, clock)));
+            sellers.put(StoreName.APPLE, sellerOf(file, "/apple", () -> appleOf(file, contents, clock)));
         }
         if (contents.google != null)
         {
-            sellers.put(AppStore.GOOGLE, sellerOf(file, "/google", () -> googleOf(file, contents, clock)));
+            sellers.put(StoreName.GOOGLE, sellerOf(file, "/google", () -> googleOf(file, contents, clock)));
         }
         return new Outside(
             new ListedHosts(hosts, this::poolOf, clock), new Sellers(sellers, this::poolOf, clock, warnings));
@@ -162,7 +161,12 @@ public final class OutsideSettings
         return pools.computeIfAbsent(name, (same) ->
         {
             final ThreadPoolExecutor pool = new ThreadPoolExecutor(THREADS_MAX, THREADS_MAX, 10, TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(WAITING_MAX), new DefaultThreadFactory(name, true));
+                new LinkedBlockingQueue<>(WAITING_MAX), (task) ->
+                {
+                    final Thread thread = new Thread(task, name);
+                    thread.setDaemon(true);
+                    return thread;
+                });
             pool.allowCoreThreadTimeOut(true);
             return pool;
         });

@@ -2,7 +2,6 @@ package io.muster.world.purchase;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
-import io.muster.game.purchase.AppStore;
 import io.muster.node.status.HttpCaller.HttpReply;
 import org.agrona.concurrent.EpochClock;
 
@@ -66,7 +65,7 @@ public final class AppleStore implements Seller
         InvalidReceipt.unless(it.path("bundleId").asText().equals(app.bundleId), "the purchase is of another app");
         InvalidReceipt.unless(acceptsSandbox || !isSandbox, "the purchase is of the sandbox");
         InvalidReceipt.unless(!it.hasNonNull("revocationDate"), "the purchase is refunded");
-        return new Sale(AppStore.APPLE, idOf(it), it.path("productId").asText(), it.path("quantity").asInt(1),
+        return new Sale(StoreName.APPLE, idOf(it), it.path("productId").asText(), it.path("quantity").asInt(1),
             isSandbox, keyOf(it), proof, it.path("appAccountToken").asText(""));
     }
 
@@ -79,7 +78,7 @@ public final class AppleStore implements Seller
 
     private static String keyOf(final JsonNode transaction)
     {
-        return AppStore.APPLE + " " + transaction.path("environment").asText() + " " + idOf(transaction);
+        return StoreName.APPLE + " " + transaction.path("environment").asText() + " " + idOf(transaction);
     }
 
     @Override
@@ -92,41 +91,65 @@ public final class AppleStore implements Seller
         }
     }
 
+    /** Neither the sandbox nor one wrong entry holds up the other refunds. */
     @Override
-    public List<Refund> refundsSince(final long sinceMs) throws IOException
+    public void addRefunds(final long sinceMs, final List<Refund> refunds) throws IOException
     {
-        final List<Refund> refunds = new ArrayList<>();
-        for (final String type : List.of("REFUND", "REVOKE", REVERSED))
+        final List<IOException> failures = new ArrayList<>();
+        for (final boolean isSandbox : acceptsSandbox ? List.of(false, true) : List.of(false))
         {
-            if (acceptsSandbox)
+            for (final String type : List.of("REFUND", "REVOKE", REVERSED))
             {
-                addRefunds(true, type, Math.max(sinceMs, clock.time() - SANDBOX_KEPT_MS), refunds);
+                final List<String> notices = new ArrayList<>();
+                attempt(failures, () -> addNotices(isSandbox, type, sinceMs, notices));
+                notices.forEach((it) -> attempt(failures, () -> refunds.add(refundOf(signatures.open(it), type))));
             }
-            addRefunds(false, type, Math.max(sinceMs, clock.time() - KEPT_MS), refunds);
         }
-        return refunds;
+        if (!failures.isEmpty())
+        {
+            throw failures.get(0);
+        }
     }
 
-    private void addRefunds(final boolean isSandbox, final String type, final long sinceMs, final List<Refund> refunds)
+    private interface StoreStep
+    {
+        void run() throws IOException;
+    }
+
+    private static void attempt(final List<IOException> failures, final StoreStep step)
+    {
+        try
+        {
+            step.run();
+        }
+        catch (final IOException ex)
+        {
+            failures.add(ex);
+        }
+    }
+
+    private Refund refundOf(final JsonNode notice, final String type) throws IOException
+    {
+        return new Refund(keyOf(signatures.open(notice.at("/data/signedTransactionInfo").asText())),
+            notice.path("signedDate").asLong(), type.equals(REVERSED));
+    }
+
+    private void addNotices(final boolean isSandbox, final String type, final long sinceMs, final List<String> notices)
         throws IOException
     {
-        final String search = StoreApi.JSON.createObjectNode().put("startDate", sinceMs).put("endDate", clock.time())
+        final String search = StoreApi.JSON.createObjectNode().put("endDate", clock.time())
+            .put("startDate", Math.max(sinceMs, clock.time() - (isSandbox ? SANDBOX_KEPT_MS : KEPT_MS)))
             .put("notificationType", type).toString();
         for (String query = ""; query != null;)
         {
             final HttpReply reply = send(isSandbox, "notifications/history" + query, search);
-            // The sandbox has accepted the key, so the app is not released yet.
+            // The app is not released yet. A wrong key fails in the sandbox too.
             if (reply.status() == 401 && acceptsSandbox && !isSandbox)
             {
                 return;
             }
             final JsonNode page = StoreApi.jsonOf(reply);
-            for (final JsonNode item : page.path("notificationHistory"))
-            {
-                final JsonNode notice = signatures.open(item.path("signedPayload").asText());
-                refunds.add(new Refund(keyOf(signatures.open(notice.at("/data/signedTransactionInfo").asText())),
-                    notice.path("signedDate").asLong(), type.equals(REVERSED)));
-            }
+            page.path("notificationHistory").forEach((it) -> notices.add(it.path("signedPayload").asText()));
             query = page.path("hasMore").asBoolean() ?
                 "?paginationToken=" + StoreApi.encoded(page.path("paginationToken").asText()) : null;
         }

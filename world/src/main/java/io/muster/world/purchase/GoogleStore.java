@@ -2,13 +2,11 @@ package io.muster.world.purchase;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
-import io.muster.game.purchase.AppStore;
 import io.muster.node.status.HttpCaller.HttpReply;
 import org.agrona.concurrent.EpochClock;
 
 import java.io.IOException;
 import java.security.PrivateKey;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -74,7 +72,7 @@ public final class GoogleStore implements Seller
         }
         // A purchase with a promotional code has no order.
         final String id = it.path("orderId").asText(UUID.nameUUIDFromBytes(proof.getBytes(UTF_8)).toString());
-        return new Sale(AppStore.GOOGLE, id, items.at("/0/productId").asText(),
+        return new Sale(StoreName.GOOGLE, id, items.at("/0/productId").asText(),
             items.at("/0/productOfferDetails/quantity").asInt(1), it.has("testPurchaseContext"), keyOf(proof), proof,
             it.path("obfuscatedExternalAccountId").asText(""));
     }
@@ -92,7 +90,7 @@ public final class GoogleStore implements Seller
 
     private static String keyOf(final String purchaseToken)
     {
-        return AppStore.GOOGLE + " " + purchaseToken;
+        return StoreName.GOOGLE + " " + purchaseToken;
     }
 
     /** The store refuses a purchase that the client has consumed, which has acknowledged it too. */
@@ -108,9 +106,8 @@ public final class GoogleStore implements Seller
     }
 
     @Override
-    public List<Refund> refundsSince(final long sinceMs) throws IOException
+    public void addRefunds(final long sinceMs, final List<Refund> refunds) throws IOException
     {
-        final List<Refund> refunds = new ArrayList<>();
         for (String query = "startTime=" + Math.max(sinceMs, clock.time() - KEPT_MS); query != null;)
         {
             final JsonNode page = StoreApi.jsonOf(send("voidedpurchases?" + query, null));
@@ -119,7 +116,6 @@ public final class GoogleStore implements Seller
             final String next = page.at("/tokenPagination/nextPageToken").asText("");
             query = next.isEmpty() ? null : "token=" + StoreApi.encoded(next);
         }
-        return refunds;
     }
 
     private HttpReply send(final String path, final String body) throws IOException

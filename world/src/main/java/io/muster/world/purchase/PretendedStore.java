@@ -1,7 +1,6 @@
 package io.muster.world.purchase;
 
 import io.muster.game.limit.CallRules;
-import io.muster.game.purchase.AppStore;
 
 import java.util.List;
 
@@ -13,13 +12,13 @@ public final class PretendedStore implements Seller
     {
         final String product = CallRules.pretendedProductOf(proof);
         InvalidReceipt.unless(product != null, "a pretended proof is a product, a slash and an id");
-        return new Sale(AppStore.PRETENDED, proof, product, 1, true, keyOf(proof), proof, "");
+        return new Sale(StoreName.PRETENDED, proof, product, 1, true, keyOf(proof), proof, "");
     }
 
     /** Returns the key of a sale. */
     public static String keyOf(final String proof)
     {
-        return AppStore.PRETENDED + " " + proof;
+        return StoreName.PRETENDED + " " + proof;
     }
 
     @Override
@@ -29,8 +28,8 @@ public final class PretendedStore implements Seller
     }
 
     @Override
-    public List<Refund> refundsSince(final long sinceMs)
+    public void addRefunds(final long sinceMs, final List<Refund> refunds)
     {
-        return List.of();
+        // A proof makes a refund.
     }
 }

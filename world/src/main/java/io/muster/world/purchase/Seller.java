@@ -21,6 +21,6 @@ public interface Seller
     /** Tells the store that the player has the goods. It may be repeated. */
     void acknowledge(Sale sale) throws IOException;
 
-    /** Returns the refunds since a time, as far as the store keeps them. */
-    List<Refund> refundsSince(long sinceMs) throws IOException;
+    /** Adds the refunds since a time, as far as the store keeps them. After a failure the list may have some. */
+    void addRefunds(long sinceMs, List<Refund> refunds) throws IOException;
 }

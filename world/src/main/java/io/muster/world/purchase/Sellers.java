@@ -1,6 +1,5 @@
 package io.muster.world.purchase;
 
-import io.muster.game.purchase.AppStore;
 import org.agrona.concurrent.EpochClock;
 
 import java.io.IOException;
@@ -21,8 +20,8 @@ public final class Sellers
     /** Work that has waited so long for a thread fails, since a player waits too. */
     private static final long WAIT_MS_MAX = 5_000;
 
-    private final Map<AppStore, Seller> sellers;
-    private final Set<AppStore> away = ConcurrentHashMap.newKeySet();
+    private final Map<StoreName, Seller> sellers;
+    private final Set<StoreName> away = ConcurrentHashMap.newKeySet();
     private final Function<String, Executor> threads;
     private final EpochClock clock;
     private final Consumer<String> warnings;
@@ -35,7 +34,7 @@ public final class Sellers
 
     /** @param threads returns the threads with a name. */
     public Sellers(
-        final Map<AppStore, Seller> sellers, final Function<String, Executor> threads, final EpochClock clock,
+        final Map<StoreName, Seller> sellers, final Function<String, Executor> threads, final EpochClock clock,
         final Consumer<String> warnings)
     {
         this.sellers = new TreeMap<>(sellers);
@@ -44,13 +43,13 @@ public final class Sellers
         this.warnings = warnings;
     }
 
-    public Set<AppStore> stores()
+    public Set<StoreName> stores()
     {
         return sellers.keySet();
     }
 
     /** The future fails with an {@link InvalidReceipt}, or with another exception if the work may succeed later. */
-    public <T> CompletableFuture<T> ask(final AppStore store, final SellerWork<T> work)
+    public <T> CompletableFuture<T> ask(final StoreName store, final SellerWork<T> work)
     {
         final long askedMs = clock.time();
         return CompletableFuture.completedFuture(store).thenApplyAsync((it) ->

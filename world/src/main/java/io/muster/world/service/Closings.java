@@ -52,11 +52,13 @@ record Closings(ServiceParts parts, Consumer<String> warnings)
             .thenAccept((reply) -> Futures.require(reply.isAway() ? reply.code() : RefusalCode.NONE));
     }
 
-    /** Returns the sends that an owner has not used, and does its work for others. */
+    /** Returns the sends and gifts that an owner has not taken, and does its work for others. */
     CompletableFuture<Void> finish(final long accountId, final List<StoredTask> all)
     {
-        return Futures.each(all, (it) -> it.trigger() == null || it.task().account() == 0 ? Futures.DONE :
-            parts.inboxes.giveBack(it.task().account(), accountId, it.task())
+        return Futures.each(all, (it) ->
+            it.trigger() == null && it.task().kind() != Task.Sort.ARRIVED || it.task().account() == 0 ? Futures.DONE :
+            (it.trigger() == null ? parts.gifts.giveBack(it.task().account(), it.task()) :
+            parts.inboxes.giveBack(it.task().account(), accountId, it.task()))
             .thenCompose((ignored) -> parts.deliveries.commit(Commit.of(accountId, Books.delete(it.document())))))
             .thenRun(() -> all.stream().filter((it) -> it.trigger() == Trigger.ACCOUNT_DELETED)
             .forEach((hook) -> giveUp(accountId, hook)))

@@ -350,9 +350,11 @@ final class Execution
                 .ifPresent((job) -> changes.add(Jobs.next(job, parts.environment, parts.nowMs())));
         }
         changes.addAll(effects);
-        final Commit commit = new Commit(request.owner(), id, reads, changes, request.list() == null ? null :
-            Request.receiptOf(request.list(), request.receipt(), reply.toReceipt(request.digest())), isUnseated,
-            request.trigger() == Trigger.PLAYER);
+        final Commit.Receipt receipt = request.list() != null ?
+            Request.receiptOf(request.list(), request.receipt(), reply.toReceipt(request.digest())) :
+            CallRules.isOfMoney(request.trigger().name()) ? Purchases.receiptOf(request) : null;
+        final Commit commit =
+            new Commit(request.owner(), id, reads, changes, receipt, isUnseated, request.trigger() == Trigger.PLAYER);
         return draft == null ? parts.store.commit(commit) : Futures.of(draft.apply(commit));
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.world.Owners;
 import io.muster.game.limit.CallRules;
-import io.muster.game.purchase.AppStore;
+import io.muster.world.purchase.StoreName;
 import io.muster.world.store.OwnerState;
 
 import java.nio.charset.StandardCharsets;
@@ -52,7 +52,7 @@ record Facts(ServiceParts parts, long owner)
             case "document" -> arguments.path(0).isTextual() ? textOf(Owners.ofShared(first), arguments) :
                 parts.people.isShown(id).thenCompose((isShown) -> isShown ? textOf(id, arguments) : Futures.of(""));
             case "list" -> parts.listings.page(first, arguments.path(1).toString());
-            case "receipt" -> parts.purchases.verdictOn(owner, AppStore.valueOf(first), second);
+            case "receipt" -> parts.purchases.verdictOn(owner, StoreName.valueOf(first), second);
             default -> throw new IllegalArgumentException("a run asks for " + word);
         };
     }

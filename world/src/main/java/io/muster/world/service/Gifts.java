@@ -30,8 +30,13 @@ record Gifts(ServiceParts parts)
     /** The gift to a deleted account returns. */
     CompletableFuture<Boolean> send(final long sender, final Task gift)
     {
-        return parts.inboxes.add(gift.account(), gift.as(Task.Sort.ARRIVED, gift.id(), sender)).thenCompose((isTaken) ->
-            isTaken ? Futures.of(true) : parts.inboxes.add(sender, gift.as(Task.Sort.ARRIVED, -gift.id(), 0)));
+        return parts.inboxes.add(gift.account(), gift.as(Task.Sort.ARRIVED, gift.id(), sender))
+            .thenCompose((isTaken) -> isTaken ? Futures.of(true) : giveBack(sender, gift));
+    }
+
+    CompletableFuture<Boolean> giveBack(final long sender, final Task gift)
+    {
+        return parts.inboxes.add(sender, gift.as(Task.Sort.ARRIVED, -gift.id(), 0));
     }
 
     /** Moves a document from the inbox into its collection. @return NONE if the task is over. */

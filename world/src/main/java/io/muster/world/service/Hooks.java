@@ -57,9 +57,9 @@ public final class Hooks implements AccountHooks
     }
 
     /** Ends the calls of a guild, and returns the documents that it keeps for accounts. */
-    public CompletableFuture<Void> onDisbanded(final long guildId)
+    public CompletableFuture<Void> onDisbanded(final long guildId, final long leaderId)
     {
-        return new GuildClosings(parts, closings).settle(guildId);
+        return new GuildClosings(parts, closings).settle(guildId, leaderId);
     }
 
     public CompletableFuture<Void> on(final FeedEntry entry, final LoginNotedDecoder login)

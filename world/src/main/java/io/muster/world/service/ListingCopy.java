@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** This node's copy of the {@link Listings} of one collection. Thread-safe. */
 final class ListingCopy
 {
-    /** The fields that a search has used since the start. */
+    /** The fields that a search has used since the last release. */
     private final Set<String> searched = new HashSet<>();
     private final Store store;
     private final String collection;
@@ -27,6 +27,7 @@ final class ListingCopy
     private ListingIndex index;
     /** The last change that the index has. */
     private long seen;
+    private long release;
 
     ListingCopy(final Store store, final String collection)
     {
@@ -105,8 +106,13 @@ final class ListingCopy
      * Returns the owners that lack a field which no earlier search has used, each with all names of the search among
      * its fields. A release may have declared the field after their last save.
      */
-    synchronized List<ListedOwner> takeLacking(final Map<?, ?> search)
+    synchronized List<ListedOwner> takeLacking(final Map<?, ?> search, final long runningRelease)
     {
+        if (release != runningRelease)
+        {
+            release = runningRelease;
+            searched.clear();
+        }
         final List<String> fresh = Stream.concat(Stream.of(search.get("order")),
             ((List<?>)search.get("conditions")).stream().map((it) -> ((List<?>)it).get(0)))
             .map(String::valueOf).filter(searched::add).toList();

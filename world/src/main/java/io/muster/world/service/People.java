@@ -3,8 +3,6 @@ package io.muster.world.service;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.Owners;
-import io.muster.game.Guild;
-import io.muster.game.service.SeasonRank;
 import io.muster.world.friend.FriendLists;
 import io.muster.world.friend.FriendRefusal;
 import io.muster.world.leaderboard.LeaderboardReader;
@@ -68,11 +66,11 @@ record People(ServiceParts parts, Profiles profiles)
             });
     }
 
-    /** Returns null without a guild. */
-    CompletableFuture<Guild> guildOf(final long id)
+    /** Returns {@code id} and {@code rank}, or null without a guild. */
+    CompletableFuture<ObjectNode> guildOf(final long id)
     {
         return find("members", "id", id, "guild", "rank").thenApply((found) -> found.stream()
-            .map((it) -> new Guild(it.path("guild").asLong(), it.path("rank").asInt())).findFirst().orElse(null));
+            .map((it) -> it.<ObjectNode>set("id", it.remove("guild"))).findFirst().orElse(null));
     }
 
     /** Returns the ranks by account. */
@@ -94,12 +92,13 @@ record People(ServiceParts parts, Profiles profiles)
     }
 
     /** Returns null without an entry, or without such a leaderboard. */
-    CompletableFuture<SeasonRank> rankOf(final long id, final String board)
+    CompletableFuture<ObjectNode> rankOf(final long id, final String board)
     {
         return !Owners.isAccount(id) ? Futures.of(null) :
             new LeaderboardReader(parts.outbox.queries(), parts.store, profiles).around(board, 0, "", id, 1)
             .thenApply((page) -> page.entries().stream().filter((it) -> it.accountId() == id).findFirst()
-            .map((it) -> new SeasonRank(board, page.season(), it.rank(), it.value())).orElse(null))
+            .map((it) -> Task.JSON.createObjectNode().put("board", board).put("season", page.season())
+            .put("rank", it.rank()).put("value", it.value())).orElse(null))
             .exceptionally((error) ->
             {
                 final RefusalCode code = ReadRefusal.codeOf(error, RefusalCode.STORE_AWAY);

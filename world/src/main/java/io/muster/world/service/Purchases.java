@@ -6,7 +6,6 @@ import io.muster.codecs.Trigger;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.game.limit.CallRules;
-import io.muster.game.purchase.AppStore;
 import io.muster.node.limit.KeyedRateLimit;
 import io.muster.node.limit.RateLimit;
 import io.muster.world.purchase.InvalidReceipt;
@@ -14,6 +13,7 @@ import io.muster.world.purchase.PretendedStore;
 import io.muster.world.purchase.Sale;
 import io.muster.world.purchase.Seller;
 import io.muster.world.purchase.Sellers;
+import io.muster.world.purchase.StoreName;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -69,19 +70,19 @@ final class Purchases
     }
 
     /** Returns a {@link Sale}, or a code with its detail. */
-    CompletableFuture<Object> verdictOn(final long accountId, final AppStore store, final String proof)
+    CompletableFuture<Object> verdictOn(final long accountId, final StoreName store, final String proof)
     {
         final Sellers sellers = parts.environment.outside().sellers();
-        if (store == AppStore.PRETENDED && !sellers.stores().contains(store))
+        if (store == StoreName.PRETENDED && !sellers.stores().contains(store))
         {
             return Futures.of(refusal(RefusalCode.RECEIPT_INVALID, "this server has no pretended store"));
         }
-        if (store == AppStore.PRETENDED && CallRules.pretendedRefundOf(proof) != null)
+        if (store == StoreName.PRETENDED && CallRules.pretendedRefundOf(proof) != null)
         {
             return note(new Seller.Refund(PretendedStore.keyOf(CallRules.pretendedRefundOf(proof)), 1, false))
                 .thenApply((ignored) -> refusal(RefusalCode.RECEIPT_INVALID, "the purchase is refunded"));
         }
-        if (store != AppStore.PRETENDED && !mayCheck(accountId))
+        if (store != StoreName.PRETENDED && !mayCheck(accountId))
         {
             return Futures.of(refusal(RefusalCode.RECEIPT_UNCHECKED, "the account has sent too many receipts"));
         }
@@ -106,18 +107,16 @@ final class Purchases
     CompletableFuture<Void> keep(final long accountId, final Task purchase)
     {
         final Sale sale = Task.read(purchase.text(), Sale.class);
-        return list(accountId, purchase.id(), Trigger.PURCHASED, sale)
-            .thenCompose((ignored) -> change(purchase.account(), Change.put(StoreLimits.SERVICES, BOUGHT,
-            StoreLimits.ABSENT, Task.bytesOf(new Bought(accountId, sale, purchase.id(), false)))))
+        return change(purchase.account(), Change.put(StoreLimits.SERVICES, BOUGHT,
+            StoreLimits.ABSENT, Task.bytesOf(new Bought(accountId, sale, purchase.id(), false))))
             .thenAccept((code) -> Futures.require(code == RefusalCode.VERSION_CONFLICT ? RefusalCode.NONE : code));
     }
 
-    /** Enters a purchase or its refund in the list that an export shows. */
-    private CompletableFuture<Void> list(final long accountId, final long id, final Trigger hook, final Sale sale)
+    /** Returns the entry with which the commit of a hook shows that it was applied, also in an export. */
+    static Commit.Receipt receiptOf(final Request hook)
     {
-        return parts.store.append(new ListKey(accountId, StoreLimits.PURCHASES), OF_ACCOUNT,
-            List.of(new NewEntry(id, (hook + " " + purchaseOf(sale)).getBytes(UTF_8))))
-            .thenAccept((outcome) -> Futures.requireUnlessDeleted(outcome.code()));
+        return new Commit.Receipt(StoreLimits.PURCHASES, OF_ACCOUNT,
+            new NewEntry(Task.of(hook.work()).id(), (hook.trigger() + " " + hook.arguments()).getBytes(UTF_8)));
     }
 
     /** Notes what a store says, unless it has said something later. Nobody may have redeemed the purchase yet. */
@@ -158,11 +157,21 @@ final class Purchases
             final Bought bought = Task.read(books.get(BOUGHT).contents(), Bought.class);
             final boolean isRefunded = books.has(REFUND) && !refundIn(books).isReversed();
             return Books.readWithInbox(parts.store, bought.accountId).thenCompose((account) ->
-                !parts.catalog.isKnown() || account.work().stream().anyMatch((it) -> it.task().id() == bought.hookId &&
-                it.trigger() != null) ? Futures.of(Reply.of(RefusalCode.SERVICES_AWAY)) :
-                isRefunded != bought.isRefunded && (!isRefunded || parts.catalog.has(Trigger.REFUNDED)) ?
-                tell(owner, work, books.get(BOUGHT), bought) :
-                isRefunded ? end(owner, work) : acknowledge(owner, work, bought.sale));
+                Stream.concat(books.work().stream(), account.work().stream()).map(StoredTask::task)
+                .anyMatch((it) -> it.id() == bought.hookId && it.kind() != Task.Sort.PURCHASE) ?
+                Futures.of(Reply.of(RefusalCode.SERVICES_AWAY)) : wasApplied(bought).thenCompose((isApplied) ->
+                isApplied && isRefunded != bought.isRefunded ? tell(owner, work, books.get(BOUGHT), bought) :
+                isApplied && !isRefunded ? acknowledge(owner, work, bought.sale) : end(owner, work)));
+        });
+    }
+
+    /** False after a cancellation or an erasure. Then the store may refund the player, who has nothing to return. */
+    private CompletableFuture<Boolean> wasApplied(final Bought bought)
+    {
+        return parts.store.find(new ListKey(bought.accountId, StoreLimits.PURCHASES), bought.hookId).thenApply((page) ->
+        {
+            Futures.requireUnlessDeleted(page.code());
+            return !page.entries().isEmpty();
         });
     }
 
@@ -173,17 +182,16 @@ final class Purchases
         final Trigger trigger = bought.isRefunded ? Trigger.PURCHASED : Trigger.REFUNDED;
         final Task hook = Task.run(parts.environment.nextId(), parts.nowMs(), trigger, "", purchaseOf(bought.sale));
         final Change send = hook.as(Task.Sort.SEND, hook.id(), bought.accountId).put(parts.nowMs() + Plan.GRACE_MS);
-        return list(bought.accountId, -bought.hookId, trigger, bought.sale)
-            .thenCompose((ignored) -> parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()), send,
+        return parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()), send,
             Change.put(StoreLimits.SERVICES, BOUGHT, document.version(),
-            Task.bytesOf(new Bought(bought.accountId, bought.sale, hook.id(), !bought.isRefunded))))))
+            Task.bytesOf(new Bought(bought.accountId, bought.sale, hook.id(), !bought.isRefunded)))))
             .thenCompose((ignored) -> parts.deliveries.deliverAll(owner, List.of(send)))
             .thenApply((ignored) -> Reply.OVER);
     }
 
     private CompletableFuture<Reply> acknowledge(final long owner, final StoredTask work, final Sale sale)
     {
-        return sale.store() == AppStore.PRETENDED ? end(owner, work) :
+        return sale.store() == StoreName.PRETENDED ? end(owner, work) :
             parts.environment.outside().sellers().ask(sale.store(), (seller) ->
             {
                 seller.acknowledge(sale);

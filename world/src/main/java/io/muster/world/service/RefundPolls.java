@@ -2,10 +2,13 @@ package io.muster.world.service;
 
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
-import io.muster.game.purchase.AppStore;
+import io.muster.world.purchase.Seller;
+import io.muster.world.purchase.StoreName;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -33,20 +36,24 @@ final class RefundPolls
         {
             roundNs = nowNs;
             round = Futures.all(parts.environment.outside().sellers().stores().stream()
-                .filter((it) -> it != AppStore.PRETENDED).toList(), this::ask);
+                .filter((it) -> it != StoreName.PRETENDED).toList(), this::ask);
         }
     }
 
-    private CompletableFuture<Void> ask(final AppStore store)
+    private CompletableFuture<Void> ask(final StoreName store)
     {
         final long beganMs = parts.nowMs();
+        final List<Seller.Refund> refunds = new ArrayList<>();
         return Books.read(parts.store, OWNER)
             .thenApply((books) ->
             books.has(store.name()) ? Task.read(books.get(store.name()).contents(), Long.class) : 0L)
-            .thenCompose((lastMs) ->
-            parts.environment.outside().sellers().ask(store, (seller) -> seller.refundsSince(lastMs - OVERLAP_MS)))
-            .thenCompose((refunds) -> Futures.each(refunds, parts.purchases::note))
-            .thenCompose((ignored) -> parts.deliveries.commit(Commit.of(OWNER,
-            Change.put(StoreLimits.SERVICES, store.name(), StoreLimits.ANY_VERSION, Task.bytesOf(beganMs)))));
+            .thenCompose((lastMs) -> parts.environment.outside().sellers().ask(store, (seller) ->
+            {
+                seller.addRefunds(lastMs - OVERLAP_MS, refunds);
+                return true;
+            })).exceptionally((away) -> false)
+            .thenCompose((isWhole) -> Futures.each(refunds, parts.purchases::note).thenCompose((ignored) -> !isWhole ?
+            Futures.DONE : parts.deliveries.commit(Commit.of(OWNER,
+            Change.put(StoreLimits.SERVICES, store.name(), StoreLimits.ANY_VERSION, Task.bytesOf(beganMs))))));
     }
 }

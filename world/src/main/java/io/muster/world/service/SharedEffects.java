@@ -73,6 +73,7 @@ final class SharedEffects
         }
         else if (isGuild)
         {
+            plan.changes().add(Books.touch(GuildClosings.depositsIn(it.collection())));
             plan.changes().add(Change.put(StoreLimits.SERVICES, GuildClosings.giverOf(it.collection(), it.name()),
                 StoreLimits.ANY_VERSION, Task.bytesOf(call.request.question().callerId())));
         }
@@ -105,7 +106,7 @@ final class SharedEffects
             recordAndValue[0], Task.textOf(new Asks.Posed(it.name(), Books.accountOf(request.owner()),
             request.trigger() == Trigger.BACKEND, call.label, recordAndValue[1], Goods.of(run))), null, null, 0);
         plan.changes().add(askPut());
-        return exists(ask.account())
+        return exists(it.name())
             .thenAccept((exists) -> Futures.require(exists ? RefusalCode.NONE : RefusalCode.RECEIVER_UNKNOWN));
     }
 
@@ -126,7 +127,7 @@ final class SharedEffects
     {
         final long receiver = Owners.ofShared(it.name());
         final Task timer = plan.timerOf(it);
-        return exists(receiver).thenCompose((exists) ->
+        return exists(it.name()).thenCompose((exists) ->
         {
             Futures.require(exists || !Catalog.Method.isCallable(call.request.trigger()) ?
                 RefusalCode.NONE : RefusalCode.RECEIVER_UNKNOWN);
@@ -147,9 +148,10 @@ final class SharedEffects
         });
     }
 
-    private CompletableFuture<Boolean> exists(final long owner)
+    private CompletableFuture<Boolean> exists(final String key)
     {
-        return Owners.guildIdOf(owner) == 0 ? Futures.of(true) : parts.people.hasGuild(Owners.guildIdOf(owner));
+        return key.startsWith("guild/") ?
+            parts.people.hasGuild(Owners.guildIdOf(Owners.ofShared(key))) : Futures.of(true);
     }
 
     /** Returns the text for the receipt of the call. */

@@ -2,7 +2,7 @@ package io.muster.world.service;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
-import io.muster.game.web.WebResponse;
+import io.muster.world.outside.Hosts.HostResponse;
 import io.muster.world.outside.Hosts;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
@@ -57,7 +57,7 @@ record WebRequests(ServiceParts parts)
     }
 
     private CompletableFuture<Void> onResponse(
-        final long owner, final StoredTask work, final Outgoing sent, final WebResponse response)
+        final long owner, final StoredTask work, final Outgoing sent, final HostResponse response)
     {
         final int status = response.status();
         final Task task = work.task();
@@ -71,14 +71,13 @@ record WebRequests(ServiceParts parts)
         }
         final Task whole = runOf(task, sent, response);
         return parts.inboxes.add(owner, Task.bytesOf(whole).length <= RUN_BYTES_MAX ?
-            whole : runOf(task, sent, new WebResponse(status, "", "BODY_TOO_LARGE")))
+            whole : runOf(task, sent, new HostResponse(status, "", "BODY_TOO_LARGE")))
             .thenCompose((ignored) -> parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()))));
     }
 
-    private Task runOf(final Task request, final Outgoing sent, final WebResponse response)
+    private Task runOf(final Task request, final Outgoing sent, final HostResponse response)
     {
         return Task.run(request.id(), parts.nowMs(), Trigger.TIMER, request.name().split(" ")[1],
-            sent.value + Request.BEFORE_RESPONSE + Task.JSON.createObjectNode().put("status", response.status())
-            .put("body", response.body()).put("failure", response.failure()));
+            sent.value + Request.BEFORE_RESPONSE + Task.textOf(response));
     }
 }

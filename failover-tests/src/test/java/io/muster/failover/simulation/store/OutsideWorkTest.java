@@ -11,14 +11,15 @@ import io.muster.game.service.Hook;
 import io.muster.game.service.On;
 import io.muster.game.service.Service;
 import io.muster.game.web.WebRequest;
-import io.muster.game.web.WebResponse;
 import io.muster.world.outside.Hosts;
 import io.muster.world.outside.Hosts.HostRequest;
+import io.muster.world.outside.Hosts.HostResponse;
 import io.muster.world.outside.Outside;
 import io.muster.world.purchase.InvalidReceipt;
 import io.muster.world.purchase.Sale;
 import io.muster.world.purchase.Seller;
 import io.muster.world.purchase.Sellers;
+import io.muster.world.purchase.StoreName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,11 +43,11 @@ class OutsideWorkTest implements Hosts, Seller
     private static final long BOB = 7;
 
     private final List<String> keys = new ArrayList<>();
-    private final Queue<WebResponse> responses = new ArrayDeque<>();
+    private final Queue<HostResponse> responses = new ArrayDeque<>();
     private final List<Refund> refunds = new ArrayList<>();
     private final List<String> acknowledged = new ArrayList<>();
     private final ServedWorld served = new ServedWorld(new Outside(this,
-        new Sellers(Map.of(AppStore.APPLE, this), (name) -> Runnable::run, () -> 0, (warning) -> {})),
+        new Sellers(Map.of(StoreName.APPLE, this), (name) -> Runnable::run, () -> 0, (warning) -> {})),
         Office.class, Granting.class);
     private final long ada = served.ada;
     private boolean isStoreAway;
@@ -163,13 +164,13 @@ class OutsideWorkTest implements Hosts, Seller
     @Test
     void shouldRepeatARequestWithOneKeyAndPassOneResponse()
     {
-        responses.addAll(List.of(new WebResponse(0, "", "NO_REPLY"), WebResponse.of(503, "")));
+        responses.addAll(List.of(new HostResponse(0, "", "NO_REPLY"), new HostResponse(503, "", "")));
         served.call("office.tell", 1);
         served.await(() -> keys.size() == 3);
 
         // The third attempt hangs.
         served.restart(served.store.worldNodes);
-        responses.add(WebResponse.of(201, "{\"number\": 10, \"other\": 1}"));
+        responses.add(new HostResponse(201, "{\"number\": 10, \"other\": 1}", ""));
 
         served.await(() -> served.balance(ada, "status-201") == 14);
         served.world.run(60_000);
@@ -221,6 +222,36 @@ class OutsideWorkTest implements Hosts, Seller
         assertEquals(Map.of("gems", 100L), served.store.rows().peek(ada).balances());
     }
 
+    @Test
+    void shouldNeitherAcknowledgeNorTakeBackAPurchaseWhoseHookWasCancelled()
+    {
+        served.release(Office.class, Careless.class);
+        served.call("office.redeem", 1);
+        served.await(() -> failed().contains("hook"));
+
+        served.resultOf(served.services().work()
+            .cancel(ada, served.resultOf(served.services().work().failed(0, 1)).at("/items/0/id").asText()));
+        served.world.run(20_000);
+        refunds.add(new Refund("1", 10, false));
+        served.world.run(70_000);
+
+        assertEquals(List.of(List.of(), Map.of()), List.of(acknowledged, served.store.rows().peek(ada).balances()));
+    }
+
+    @Test
+    void shouldKeepARefundForTheReleaseThatHasItsHook()
+    {
+        served.call("office.redeem", 1);
+        served.await(() -> !acknowledged.isEmpty());
+        served.release(Granting.class);
+        refunds.add(new Refund("1", 10, false));
+        served.world.run(70_000);
+
+        served.release(Office.class, Granting.class);
+
+        served.await(() -> served.balance(ada, "gems") == 0);
+    }
+
     private List<String> failed()
     {
         return served.resultOf(served.services().work().failed(0, 100)).findValuesAsText("kind");
@@ -233,7 +264,7 @@ class OutsideWorkTest implements Hosts, Seller
     }
 
     @Override
-    public CompletableFuture<WebResponse> send(
+    public CompletableFuture<HostResponse> send(
         final String host, final HostRequest request, final String key, final long beginByMs)
     {
         assertEquals(new HostRequest("POST", "/wins", "application/json", "{\"number\":3}"), request);
@@ -253,7 +284,7 @@ class OutsideWorkTest implements Hosts, Seller
         {
             throw new InvalidReceipt("forged");
         }
-        return new Sale(AppStore.APPLE, proof, "gems-500", 1, false, proof, proof,
+        return new Sale(StoreName.APPLE, proof, "gems-500", 1, false, proof, proof,
             proof.equals("2") ? CallRules.purchaseTokenOf(BOB) : "");
     }
 
@@ -264,8 +295,8 @@ class OutsideWorkTest implements Hosts, Seller
     }
 
     @Override
-    public List<Refund> refundsSince(final long sinceMs)
+    public void addRefunds(final long sinceMs, final List<Refund> found)
     {
-        return List.copyOf(refunds);
+        found.addAll(refunds);
     }
 }

@@ -136,6 +136,12 @@ class SharedOwnersTest
         }
 
         @Callable
+        Answer<Long> askGuild(final Call call, final long guildId)
+        {
+            return call.ask(SharedOwner.guild(guildId), new Draw(0));
+        }
+
+        @Callable
         void drop(final Call call)
         {
             call.delete(Sword.class, "s0");
@@ -278,6 +284,27 @@ class SharedOwnersTest
         served.world.run(200);
 
         assertTrue(swordsOf(ada).anyMatch((it) -> it.name().equals("sword")));
+    }
+
+    @Test
+    void shouldKnowNoGuildOfThoseWithoutAGuild()
+    {
+        assertEquals(List.of("RECEIVER_UNKNOWN", "RECEIVER_UNKNOWN"),
+            List.of(served.call("stall.askGuild", 0), served.call("stall.askGuild", 5)));
+    }
+
+    @Test
+    void shouldReturnAWaitingGiftWhenItsReceiverIsDeleted()
+    {
+        served.call("stall.open", 1, 4, 2);
+        served.call("stall.buy", 1, 1);
+        Stream.of(0, 512).forEach((from) -> served.resultOf(served.order(BOB, "stall.fill", from, 512)));
+        served.call("stall.give", BOB);
+        served.await(() -> !failed().isEmpty());
+
+        served.resultOf(served.services().hooks().settle(BOB));
+
+        served.await(() -> swordsOf(ada).count() == 1);
     }
 
     @Test
