@@ -78,7 +78,7 @@ final class RehearsedFacts
 
     private Object pageOf(final String collection, final Map<?, ?> search)
     {
-        final List<ListingIndex.Place> places = indexOf(collection).find(search);
+        final List<ListingIndex.Spot> places = indexOf(collection).find(search);
         final Map<String, String> found = new LinkedHashMap<>();
         places.stream().limit((Long)search.get("size"))
             .forEach((it) -> found.put(it.key(), textOf(store.idOf(it.key()), collection, Saved.MAIN)));

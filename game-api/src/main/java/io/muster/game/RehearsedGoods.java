@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What a rehearsed question or answer carries: its effects PAY, and GIVE without a receiver. */
+/** The goods of a rehearsed question or answer: its effects PAY, and GIVE without a receiver. */
 record RehearsedGoods(List<CallEffect> packed)
 {
     static RehearsedGoods of(final CallResult result)

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * What the calls of a {@link ServiceRehearsal} read of accounts and guilds. Each method returns this object. At first
+ * The accounts and guilds that the calls of a {@link ServiceRehearsal} read. Each method returns this object. At first
  * the account 7 has the name {@code player7}, and nothing else.
  */
 public final class RehearsedPeople

@@ -38,13 +38,13 @@ class SharedRehearsalTest
 
     private final ServiceRehearsal rehearsal = new ServiceRehearsal(Chest.class);
 
-    enum Slot
+    enum Socket
     {
         HEAD, HAND
     }
 
     @Saved(isPublic = true)
-    record Gem(@Listed int size, @Listed Slot slot)
+    record Gem(@Listed int size, @Listed Socket slot)
     {
     }
 
@@ -102,7 +102,7 @@ class SharedRehearsalTest
     SharedRehearsalTest()
     {
         rehearsal.store().preset(ANN, Change.grant("gold", 10, "start"));
-        rehearsal.run(ANN, (call) -> call.save(new Gem(3, Slot.HEAD)));
+        rehearsal.run(ANN, (call) -> call.save(new Gem(3, Socket.HEAD)));
     }
 
     @Test
@@ -117,7 +117,7 @@ class SharedRehearsalTest
         assertEquals(5, swap(CHEST, 2));
 
         assertEquals(5, rehearsal.store().owner(CHEST).balance("gold"));
-        assertEquals(new Gem(3, Slot.HEAD), rehearsal.store().account(ANN).load(Gem.class));
+        assertEquals(new Gem(3, Socket.HEAD), rehearsal.store().account(ANN).load(Gem.class));
     }
 
     @Test
@@ -133,7 +133,7 @@ class SharedRehearsalTest
     @Test
     void shouldGiveADocumentAFreeName()
     {
-        rehearsal.run(BOB, (call) -> call.save(new Gem(4, Slot.HAND)));
+        rehearsal.run(BOB, (call) -> call.save(new Gem(4, Socket.HAND)));
 
         rehearsal.run(ANN, (call) -> call.give(BOB, Gem.class, Saved.MAIN));
 
@@ -144,8 +144,8 @@ class SharedRehearsalTest
     void shouldFindOwnersByTheirListedComponents()
     {
         rehearsal.run(ANN, (call) -> IntStream.rangeClosed(1, 9)
-            .forEach((i) -> call.send(SharedOwner.of("gem", i), new Gem(10 - i, Slot.values()[i % 2]))));
-        final Search<Gem> search = Search.of(Gem.class, "size").where("slot", Slot.HAND).where("size", 2, 9).size(3);
+            .forEach((i) -> call.send(SharedOwner.of("gem", i), new Gem(10 - i, Socket.values()[i % 2]))));
+        final Search<Gem> search = Search.of(Gem.class, "size").where("slot", Socket.HAND).where("size", 2, 9).size(3);
 
         final SearchPage<Gem> first = rehearsal.call(ANN, (call) -> call.list(search));
         final SearchPage<Gem> last = rehearsal.call(ANN, (call) -> call.list(search.after(first.next())));

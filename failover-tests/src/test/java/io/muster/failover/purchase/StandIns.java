@@ -63,8 +63,8 @@ final class StandIns implements AutoCloseable
               "apple": { "bundleId": "com.example.game", "issuerId": "studio", "keyId": "K1", "keyFile": "apple.p8",
                 "rootFile": "root.cer", "url": "URL/Production", "sandboxUrl": "URL/Sandbox" },
               "google": { "packageName": "com.example.game", "keyFile": "google.json", "url": "URL/google" },
-              "acceptsSandbox": %s }
-            """.formatted(acceptsSandbox).replace("URL", url).replace("SECRET", SECRET));
+              "acceptsSandbox": FLAG }
+            """.replace("FLAG", String.valueOf(acceptsSandbox)).replace("URL", url).replace("SECRET", SECRET));
     }
 
     static Path secret(final Path file, final String text) throws IOException

@@ -19,13 +19,13 @@ public final class ListingIndex
 {
     private final Map<String, Map<String, Object>> fieldsByKey = new HashMap<>();
     /** By the name of a number. An order is built when the first search needs it. */
-    private final Map<String, NavigableSet<Place>> orders = new HashMap<>();
+    private final Map<String, NavigableSet<Spot>> orders = new HashMap<>();
 
     /** The position of an owner in an order. */
-    public record Place(long number, String key) implements Comparable<Place>
+    public record Spot(long number, String key) implements Comparable<Spot>
     {
         @Override
-        public int compareTo(final Place other)
+        public int compareTo(final Spot other)
         {
             return number != other.number ? Long.compare(number, other.number) : key.compareTo(other.key);
         }
@@ -37,13 +37,13 @@ public final class ListingIndex
         }
 
         /** Returns null for a text that is no cursor. */
-        public static Place of(final String cursor)
+        public static Spot of(final String cursor)
         {
             final String[] parts = cursor.split(" ", 2);
             try
             {
                 return parts.length == 2 && cursor.length() < 100 ?
-                    new Place(Long.parseLong(parts[0]), parts[1]) : null;
+                    new Spot(Long.parseLong(parts[0]), parts[1]) : null;
             }
             catch (final NumberFormatException ex)
             {
@@ -77,10 +77,10 @@ public final class ListingIndex
         return Collections.unmodifiableMap(fieldsByKey);
     }
 
-    private static Optional<Place> placeOf(final String key, final Map<String, Object> fields, final String name)
+    private static Optional<Spot> placeOf(final String key, final Map<String, Object> fields, final String name)
     {
         return Optional.ofNullable(
-            fields != null && zeroed(fields.get(name)) instanceof Long number ? new Place(number, key) : null);
+            fields != null && zeroed(fields.get(name)) instanceof Long number ? new Spot(number, key) : null);
     }
 
     /**
@@ -89,20 +89,20 @@ public final class ListingIndex
      * @param search has {@code order}, {@code isDescending}, {@code cursor}, {@code size} and {@code conditions}. A
      *               condition is a field with a list of values, or with the two ends of a range.
      */
-    public List<Place> find(final Map<?, ?> search)
+    public List<Spot> find(final Map<?, ?> search)
     {
-        final NavigableSet<Place> rising = orders.computeIfAbsent((String)search.get("order"), (name) ->
+        final NavigableSet<Spot> rising = orders.computeIfAbsent((String)search.get("order"), (name) ->
             fieldsByKey.entrySet().stream().flatMap((it) -> placeOf(it.getKey(), it.getValue(), name).stream())
             .collect(Collectors.toCollection(TreeSet::new)));
-        final NavigableSet<Place> all = (Boolean)search.get("isDescending") ? rising.descendingSet() : rising;
-        final Place after = Place.of((String)search.get("cursor"));
+        final NavigableSet<Spot> all = (Boolean)search.get("isDescending") ? rising.descendingSet() : rising;
+        final Spot after = Spot.of((String)search.get("cursor"));
         final List<?> conditions = (List<?>)search.get("conditions");
-        final List<Place> found = new ArrayList<>();
+        final List<Spot> found = new ArrayList<>();
         // A stream of a view would count all its elements first.
-        for (final Iterator<Place> places = (after == null ? all : all.tailSet(after, false)).iterator();
+        for (final Iterator<Spot> places = (after == null ? all : all.tailSet(after, false)).iterator();
             places.hasNext() && found.size() <= (Long)search.get("size");)
         {
-            final Place place = places.next();
+            final Spot place = places.next();
             if (fits(fieldsByKey.get(place.key), conditions))
             {
                 found.add(place);

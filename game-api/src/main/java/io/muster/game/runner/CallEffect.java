@@ -83,7 +83,7 @@ public record CallEffect(Verb kind, String collection, String name, long account
         /** Collection, name, contents and receiver of a document. With 0 it goes with a question or an answer. */
         GIVE,
 
-        /** What came with a question: the asset as name and the amount, or the collection and name of a PUT. */
+        /** Goods of a question: the asset as name and the amount, or the collection and name of a PUT. */
         RECEIVE,
 
         /** The collection whose main document has changed, and the JSON of the names of its listed fields. */

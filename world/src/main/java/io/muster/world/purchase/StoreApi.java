@@ -26,7 +26,7 @@ import java.util.Map;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** What the APIs of the stores have in common: JSON over HTTP, and signed tokens. */
+/** The common part of the stores' APIs: JSON over HTTP, and signed tokens. */
 final class StoreApi
 {
     static final ObjectMapper JSON = new ObjectMapper();

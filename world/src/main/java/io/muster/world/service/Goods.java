@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What goes with a question or an answer. It is stored as JSON. */
+/** The assets and documents that go with a question or an answer. They are stored as JSON. */
 record Goods(SortedMap<String, Long> assets, List<Paper> documents)
 {
     /** A document on its way. */

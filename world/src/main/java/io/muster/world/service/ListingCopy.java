@@ -1,7 +1,7 @@
 package io.muster.world.service;
 
 import io.muster.game.limit.ListingIndex;
-import io.muster.game.limit.ListingIndex.Place;
+import io.muster.game.limit.ListingIndex.Spot;
 import io.muster.world.service.Listings.ListedOwner;
 import io.muster.world.store.ListEntry;
 import io.muster.world.store.ListRange;
@@ -92,7 +92,7 @@ final class ListingCopy
         to.put(listed.key(), listed.fields());
     }
 
-    synchronized List<Place> find(final Map<?, ?> search)
+    synchronized List<Spot> find(final Map<?, ?> search)
     {
         return index.find(search);
     }

@@ -8,7 +8,7 @@ import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.game.Saved;
 import io.muster.game.limit.ListingIndex;
-import io.muster.game.limit.ListingIndex.Place;
+import io.muster.game.limit.ListingIndex.Spot;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.ListKey;
@@ -134,7 +134,7 @@ final class Listings
         return copy.refresh().thenCompose((ignored) ->
         {
             Futures.each(copy.takeLacking(search, parts.catalog.release()), (it) -> repair(collection, it));
-            final List<Place> places = copy.find(search);
+            final List<Spot> places = copy.find(search);
             return Futures.map(places.stream().limit((Long)search.get("size")).toList(), (it) ->
                 textOf(collection, it.key()).thenApply((text) ->
                 {
@@ -153,7 +153,7 @@ final class Listings
             update(collection, known.key, List.copyOf(known.fields.keySet()), null).exceptionally((away) -> null);
     }
 
-    private static ObjectNode pageOf(final List<Place> places, final List<String> texts)
+    private static ObjectNode pageOf(final List<Spot> places, final List<String> texts)
     {
         final ObjectNode page = Task.JSON.createObjectNode();
         final ObjectNode found = page.putObject("found");

@@ -93,7 +93,7 @@ final class Plan
             case SCHEDULE -> replaced.put("t" + it.name(), timerOf(it).put(it.amount(), "t" + it.name()));
             case CANCEL -> replaced.put("t" + it.name(), null);
             case VISIT -> soon("v", Task.Sort.VISIT, timerOf(it).name(),
-                Task.textOf(new Visits.Progress(0, 0, timerOf(it).text())));
+                Task.textOf(new Visits.Reach(0, 0, timerOf(it).text())));
             case REQUEST -> soon("h", Task.Sort.REQUEST, it.name() + " " + it.text().split(" ")[0], timerOf(it).text());
             default ->
             {

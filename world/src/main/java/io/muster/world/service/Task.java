@@ -94,7 +94,7 @@ record Task(
         ARRIVED,
         /** Updates the index. The name is the collection and the owner's key, the text the names of the fields. */
         LIST,
-        /** Becomes a RUN of each account. The text is a {@link Visits.Progress}. */
+        /** Becomes a RUN of each account. The text is a {@link Visits.Reach}. */
         VISIT,
         /** The name is a host and a record, the text a {@link WebRequests.Outgoing}. */
         REQUEST,

@@ -17,11 +17,11 @@ record Visits(ServiceParts parts)
     private static final int GROUP_ACCOUNTS = 8;
 
     /** The text of the task. @param after the last account that was visited. */
-    record Progress(long visited, long after, String value)
+    record Reach(long visited, long after, String value)
     {
-        Progress behind(final List<Long> ids)
+        Reach behind(final List<Long> ids)
         {
-            return new Progress(visited + ids.size(), ids.get(ids.size() - 1), value);
+            return new Reach(visited + ids.size(), ids.get(ids.size() - 1), value);
         }
     }
 
@@ -29,7 +29,7 @@ record Visits(ServiceParts parts)
     CompletableFuture<Reply> step(final long owner, final StoredTask work)
     {
         final Task task = work.task();
-        final Progress progress = Task.read(task.text(), Progress.class);
+        final Reach progress = Task.read(task.text(), Reach.class);
         final Task send = new Task(Task.Sort.RUN, task.id(), task.callId(), task.timeMs(), 0, task.name(),
             progress.value, null, null, 0);
         final long beganMs = parts.nowMs();
@@ -41,7 +41,7 @@ record Visits(ServiceParts parts)
     }
 
     private CompletableFuture<Reply> proceed(
-        final long owner, final StoredTask work, final Progress next, final long pauseMs)
+        final long owner, final StoredTask work, final Reach next, final long pauseMs)
     {
         return parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()),
             work.put(work.task().renewed(Task.textOf(next)), parts.nowMs() + pauseMs))).thenApply((ignored) ->

@@ -120,7 +120,7 @@ public final class WorkOperations
         }
         if (kind.equals("visit"))
         {
-            json.put("visited", Task.read(task.text(), Visits.Progress.class).visited());
+            json.put("visited", Task.read(task.text(), Visits.Reach.class).visited());
         }
         if (Owners.isAccount(task.account()))
         {
