@@ -52,7 +52,7 @@ record OtherOwners(RunningCall call, CallReads reads)
     <T extends Record> SearchPage<T> list(final Search.Terms<T> terms)
     {
         final String collection = SavedDocuments.collectionOf(terms.record());
-        call.refuseUnless(terms.cursor().isEmpty() || ListingIndex.Place.of(terms.cursor()) != null,
+        call.refuseUnless(terms.cursor().isEmpty() || ListingIndex.Spot.of(terms.cursor()) != null,
             "ARGUMENTS_INVALID", "the cursor is not that of a page");
         final Map<?, ?> page = (Map<?, ?>)reads.ask("list", collection, ListedFields.of(terms.record()).treeOf(terms));
         final Map<SharedOwner, T> found = new LinkedHashMap<>();
