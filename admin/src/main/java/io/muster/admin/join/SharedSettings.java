@@ -3,6 +3,7 @@ package io.muster.admin.join;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.join.JoinedDirectory;
+import io.muster.operations.local.FrontProcess;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.ProcessKind;
 
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
 final class SharedSettings
 {
     private static final Pattern SHARED =
-        Pattern.compile("(session|game|link|queries|capture)\\.\\w+|node\\.(mtu|term|log)");
+        Pattern.compile("(" + FrontProcess.kindWords() + "|link|queries|capture)\\.\\w+|node\\.(mtu|term|log)");
     /** Addresses, files, places and threads. Only the operator may decide that a machine needs no TLS. */
     private static final Pattern OF_MACHINE = Pattern.compile("(?i).*(host|port|url|file|dir|proxies|proxyHeader)|" +
         ".*\\.(plainAllowed|jars|types|region|zone|workers|loaders|eventLoops|lag|lossPercent)");

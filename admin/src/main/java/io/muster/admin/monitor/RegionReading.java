@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.alert.AlertKind;
 import io.muster.node.metrics.MetricsText;
+import io.muster.operations.local.FrontProcess;
 
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ record RegionReading(String name, String state, List<ProcessReading> processes)
         final Map<String, List<ProcessReading>> byName = cluster.processes().stream()
             .collect(Collectors.groupingBy(ProcessReading::region, TreeMap::new, Collectors.toList()));
         byName.computeIfPresent("", (none, processes) -> byName.size() > 1 &&
-            processes.stream().anyMatch((it) -> it.kind().matches("session|game")) ? processes : null);
+            processes.stream().anyMatch((it) -> it.kind().matches(FrontProcess.kindWords())) ? processes : null);
 
         return byName.entrySet().stream().map((region) -> new RegionReading(region.getKey(),
             cluster.leader().isEmpty() ? "unknown" : region.getKey().isEmpty() ? "up" : stateOf(region.getValue()),

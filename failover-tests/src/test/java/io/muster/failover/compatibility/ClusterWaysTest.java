@@ -27,7 +27,7 @@ class ClusterWaysTest
     /** Commands that start a cluster or a process, or work on files. A name covers its subcommands. */
     private static final Pattern WITHOUT_CLUSTER = Pattern.compile("(up|demo|node|host|admin|new|record|bench|help|" +
         "cache-classes|completion|report|log|replay|restore|simulate|drill|history|bots sum|" +
-        "serve|store copy|match (try|import|rerun)|backup (list|verify|prune|status|upload))( .*)?");
+        "serve|join|store copy|match (try|import|rerun)|backup (list|verify|prune|status|upload))( .*)?");
     /** The required arguments of commands, by their labels. */
     private static final Map<String, String> ARGUMENTS = Map.of("ACTION", "list", "TABLE", "users",
         "ARGUMENTS", "{}", "FIELD=JSON", "level=1",

@@ -3,6 +3,8 @@ package io.muster.operations.local;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The process {@code front-N}, which runs the nodes {@code session-N} and {@code game-N}. */
 public final class FrontProcess
@@ -20,6 +22,13 @@ public final class FrontProcess
 
     private FrontProcess()
     {
+    }
+
+    /** Returns a regular expression for the words of the kinds that a front process runs. */
+    public static String kindWords()
+    {
+        return Stream.of(ProcessKind.values()).filter(FrontProcess::runs).map(ProcessKind::word)
+            .collect(Collectors.joining("|"));
     }
 
     /** True if a front process can run a node of a kind. */
