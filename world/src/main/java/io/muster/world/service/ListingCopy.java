@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 /** This node's copy of the {@link Listings} of one collection. Thread-safe. */
 final class ListingCopy
 {
-    /** The fields that a search has used since the last release. */
+    /** The fields that searches have used, and that no owner has been listed without since. */
     private final Set<String> searched = new HashSet<>();
     private final Store store;
     private final String collection;
@@ -27,7 +28,6 @@ final class ListingCopy
     private ListingIndex index;
     /** The last change that the index has. */
     private long seen;
-    private long release;
 
     ListingCopy(final Store store, final String collection)
     {
@@ -65,7 +65,8 @@ final class ListingCopy
     /** Returns true if more changes may follow. */
     private synchronized boolean apply(final List<ListEntry> changes)
     {
-        changes.forEach((it) -> add(index, it.contents()));
+        changes.stream().map((it) -> add(index, it.contents()).fields()).filter(Objects::nonNull)
+            .forEach((fields) -> searched.retainAll(fields.keySet()));
         seen += changes.size();
         return changes.size() == ListRange.ENTRIES_MAX;
     }
@@ -84,12 +85,14 @@ final class ListingCopy
     {
         index = loaded;
         seen = last;
+        searched.clear();
     }
 
-    private static void add(final ListingIndex to, final byte[] json)
+    private static ListedOwner add(final ListingIndex to, final byte[] json)
     {
         final ListedOwner listed = Listings.read(json, ListedOwner.class);
         to.put(listed.key(), listed.fields());
+        return listed;
     }
 
     synchronized List<Spot> find(final Map<?, ?> search)
@@ -103,16 +106,11 @@ final class ListingCopy
     }
 
     /**
-     * Returns the owners that lack a field which no earlier search has used, each with all names of the search among
-     * its fields. A release may have declared the field after their last save.
+     * Returns the owners that lack a field of a search, each with all names of the search among
+     * its fields. Their last save may be of a release that did not list the field.
      */
-    synchronized List<ListedOwner> takeLacking(final Map<?, ?> search, final long runningRelease)
+    synchronized List<ListedOwner> takeLacking(final Map<?, ?> search)
     {
-        if (release != runningRelease)
-        {
-            release = runningRelease;
-            searched.clear();
-        }
         final List<String> fresh = Stream.concat(Stream.of(search.get("order")),
             ((List<?>)search.get("conditions")).stream().map((it) -> ((List<?>)it).get(0)))
             .map(String::valueOf).filter(searched::add).toList();

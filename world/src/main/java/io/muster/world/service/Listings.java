@@ -133,7 +133,7 @@ final class Listings
         final ListingCopy copy = copies.computeIfAbsent(collection, (same) -> new ListingCopy(parts.store, collection));
         return copy.refresh().thenCompose((ignored) ->
         {
-            Futures.each(copy.takeLacking(search, parts.catalog.release()), (it) -> repair(collection, it));
+            Futures.each(copy.takeLacking(search), (it) -> repair(collection, it));
             final List<Spot> places = copy.find(search);
             return Futures.map(places.stream().limit((Long)search.get("size")).toList(), (it) ->
                 textOf(collection, it.key()).thenApply((text) ->

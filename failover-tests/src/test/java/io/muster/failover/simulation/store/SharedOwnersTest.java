@@ -194,6 +194,40 @@ class SharedOwnersTest
         }
     }
 
+    @Saved("stock")
+    record OlderStock(@Listed long price, boolean isEven, int left)
+    {
+    }
+
+    @Service("older")
+    static class OlderStall
+    {
+        @Callable
+        Answer<Void> open(final Call call, final long stall)
+        {
+            return call.ask(SharedOwner.of("stall", stall), new Open(stall, 1));
+        }
+
+        @On(Hook.ASKED)
+        void onOpen(final Call call, final Open open)
+        {
+            call.save(new OlderStock(open.price, true, 1));
+        }
+    }
+
+    @Test
+    void shouldIndexTheOwnersThatARollbackHasSaved()
+    {
+        served.call("stall.open", 2, 2, 1);
+        served.await(() -> served.call("stall.prices").contains("2"));
+        served.release(OlderStall.class);
+        served.call("older.open", 4);
+
+        served.release(Stall.class);
+
+        served.await(() -> served.call("stall.prices").replace("\"", "").equals("[4,2]"));
+    }
+
     @Test
     void shouldSellTheLastItemsOnceWhileRepliesAreLostAndWorldNodesRestart()
     {
