@@ -59,7 +59,8 @@ export class AuctionHouse {
         return make(isMe(lot.bidder) ? 'tr.gold' : 'tr', make('td', titleOf(lot.rune)),
             make('td', make('bdi', sellerName)), make('td', lot.bid ? `bid ${lot.bid}` : 'no bid'),
             make('td', `${Math.max(1, Math.round((Number(lot.endsMs) - Date.now()) / 3_600_000))} h`),
-            make('td', ...isMe(lot.seller) ? [`${lot.price} gold `, this.#button('Take back', () => house.cancel(id))] : [
+            make('td', ...isMe(lot.seller) ? [
+                `${lot.price} gold `, this.#button('Take back', () => house.cancel(id))] : [
                 this.#button(`Bid ${next}`, () => house.bid(id, next)), ' ',
                 this.#button(`Buy for ${lot.price}`, () => house.bid(id, lot.price))]));
     }

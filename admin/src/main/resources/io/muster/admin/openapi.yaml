@@ -3423,6 +3423,10 @@ components:
         isLedgerComplete: {type: boolean}
         messages: {type: object, additionalProperties: {type: array, items: {$ref: "#/components/schemas/ChatMessage"}}}
         notices: {type: array, items: {$ref: "#/components/schemas/Notice"}}
+        purchases:
+          type: array
+          description: Each text is the hook PURCHASED or REFUNDED, a space, and the JSON of the purchase.
+          items: {$ref: "#/components/schemas/Notice"}
         channelMessages: {type: array, items: {$ref: "#/components/schemas/ChatMessage"}}
         logins: {type: array, items: {$ref: "#/components/schemas/Login"}}
         wrongPasswordsMs: {type: array, items: {type: integer, format: int64}}
