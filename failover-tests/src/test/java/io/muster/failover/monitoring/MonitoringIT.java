@@ -68,8 +68,9 @@ class MonitoringIT
     void shouldScrapeEveryNamedMetricAndAlertWhileMastersAreDown() throws IOException
     {
         MusterProcess.assumeInstalled("prometheus");
-        final ClusterPlan plan =
-            ClusterPlan.temporary().withAllKinds().capturing().with(ProcessKind.SESSION, "node.log", "json");
+        // Only the nodes of a region measure their link.
+        final ClusterPlan plan = ClusterPlan.temporary().withAllKinds().capturing().inRegions("home", "home")
+            .with(ProcessKind.SESSION, "node.log", "json");
         try (LocalCluster cluster = new LocalCluster(plan, true))
         {
             cluster.start();
