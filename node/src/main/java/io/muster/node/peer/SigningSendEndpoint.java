@@ -39,7 +39,8 @@ public class SigningSendEndpoint extends SendChannelEndpoint
     {
     }
 
-    /** Creates an endpoint as Aeron's supplier does. */
+    /** Creates an endpoint as Aeron's supplier does. The opener asks for the address only when a datagram arrives. */
+    @SuppressWarnings("this-escape")
     public SigningSendEndpoint(
         final PeerAuthentication authentication,
         final UdpChannel channel,

@@ -41,6 +41,7 @@ public class VerifyingReceiveEndpoint extends NakPacingEndpoint
     private int frameBytes;
 
     /** Creates an endpoint as Aeron's supplier does. */
+    @SuppressWarnings("this-escape")
     public VerifyingReceiveEndpoint(
         final PeerAuthentication authentication,
         final UdpChannel channel,
