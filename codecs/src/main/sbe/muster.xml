@@ -348,6 +348,12 @@
             <validValue name="NOT_STARTED" description="init threw an exception">3</validValue>
             <validValue name="STUCK" description="A call of the game did not return">4</validValue>
             <validValue name="FATAL" description="The game called System.exit, or the JVM failed in a call of the game. The node ends">5</validValue>
+            <validValue name="ENGINE" sinceVersion="7" description="The process of an engine server has failed. The lines are its last output">6</validValue>
+        </enum>
+        <enum name="ServerSupply" encodingType="uint8" description="The engine servers that a game node has for new instances of a game">
+            <validValue name="READY" description="A server is ready">0</validValue>
+            <validValue name="STARTING" description="An instance would wait for the start of its server">1</validValue>
+            <validValue name="NONE" description="The ports are taken, or the servers fail">2</validValue>
         </enum>
         <type name="RoomLabel" primitiveType="char" length="256" characterEncoding="ISO-8859-1" description="The label of a room, padded with zeros"/>
         <type name="StoredPart" primitiveType="char" length="232" characterEncoding="ISO-8859-1" description="A part of stored bytes"/>
@@ -5293,5 +5299,29 @@
         <field name="sentNs" id="1" type="int64" description="From ProbeRegion"/>
         <field name="nodeId" id="2" type="int32" description="The sender"/>
         <field name="roundTripMs" id="3" type="int32" description="As in ServicesOffered"/>
+    </sbe:message>
+
+    <sbe:message name="ReportSupply" id="1110" semanticType="game>master" sinceVersion="7" description="Says if a node has an engine server for a new instance. Without a report the supply is READY">
+        <field name="version" id="1" type="Keyword"/>
+        <field name="gameType" id="2" type="GameType"/>
+        <field name="supply" id="3" type="ServerSupply"/>
+    </sbe:message>
+    <sbe:message name="SupplyRecord" id="1111" semanticType="master>master" sinceVersion="7" description="The last ReportSupply of a node for a game, unless it is READY">
+        <field name="recordId" id="1" type="int64" description="A hash of the node, the version and the game type"/>
+        <field name="nodeId" id="2" type="int64"/>
+        <field name="supply" id="3" type="ServerSupply"/>
+    </sbe:message>
+    <sbe:message name="CallForEngine" id="1112" semanticType="game>world" sinceVersion="7" description="Calls a method of a service for an engine server, as a backend does. A repeat gets the first reply">
+        <field name="requestId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64" description="Or 0"/>
+        <field name="keyHash" id="3" type="int64" description="Equal in all repeats"/>
+        <field name="nodeId" id="4" type="int32" description="The sender"/>
+        <data name="method" id="5" type="keyString"/>
+        <data name="arguments" id="6" type="valueString"/>
+    </sbe:message>
+    <sbe:message name="EngineCallEnded" id="1113" semanticType="world>game" sinceVersion="7" description="The reply to CallForEngine">
+        <field name="requestId" id="1" type="int64"/>
+        <field name="code" id="2" type="RefusalCode"/>
+        <data name="text" id="3" type="longBytes" description="The result, or the explanation of a refusal, in UTF-8"/>
     </sbe:message>
 </sbe:messageSchema>

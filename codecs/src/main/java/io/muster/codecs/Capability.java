@@ -70,6 +70,8 @@ public enum Capability
     /** Shared owners, documents in escrow, visits of all accounts, requests by HTTP, and purchases. */
     SHARED_OWNERS(7),
 
+    /** Games whose instances are processes of an engine. */
+    ENGINE_SERVERS(7),
     /** Checks that keep deleted and invented accounts out of guilds and leaderboards. */
     CHECKED_ACCOUNTS(7);
 

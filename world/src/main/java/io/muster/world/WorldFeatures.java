@@ -7,6 +7,7 @@ import io.muster.codecs.AssetDefinedDecoder;
 import io.muster.codecs.AuthenticateDecoder;
 import io.muster.codecs.BanWantedDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.CallForEngineDecoder;
 import io.muster.codecs.CallRanDecoder;
 import io.muster.codecs.CallServiceDecoder;
 import io.muster.codecs.ChangeFriendDecoder;
@@ -452,6 +453,8 @@ public final class WorldFeatures
                 services.on(new ServicesOfferedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CallRanDecoder.TEMPLATE_ID ->
                 services.on(new CallRanDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case CallForEngineDecoder.TEMPLATE_ID ->
+                services.on(new CallForEngineDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CheckTicketDecoder.TEMPLATE_ID ->
                 services.on(new CheckTicketDecoder().wrapAndApplyHeader(buffer, offset, header));
             case PlayerCallDecoder.TEMPLATE_ID ->

@@ -12,6 +12,9 @@ public final class CrashLimits
     /** Bytes of each text of a crash. A longer text is cut. */
     public static final int TEXT_BYTES_MAX = CrashRecordDecoder.exceptionLength();
 
+    /** An engine server that fails without an instance has an id from this number up to the first id of a call. */
+    public static final long FIRST_SERVER_ID = 1L << 51;
+
     private CrashLimits()
     {
     }

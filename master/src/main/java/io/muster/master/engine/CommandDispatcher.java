@@ -18,6 +18,7 @@ import io.muster.codecs.DescribeInstanceDecoder;
 import io.muster.codecs.DescribeVersionDecoder;
 import io.muster.codecs.EndGuildTransferDecoder;
 import io.muster.codecs.EndTicketDecoder;
+import io.muster.codecs.HandOverWaitsDecoder;
 import io.muster.codecs.InstanceBlockedDecoder;
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceMissingDecoder;
@@ -48,6 +49,7 @@ import io.muster.codecs.ReportFitDecoder;
 import io.muster.codecs.ReportFriendChangeDecoder;
 import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.ReportScoreDecoder;
+import io.muster.codecs.ReportSupplyDecoder;
 import io.muster.codecs.ReportTraceLineDecoder;
 import io.muster.codecs.RequestGroupTransferDecoder;
 import io.muster.codecs.RequestTransferDecoder;
@@ -58,7 +60,6 @@ import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.ScheduleSeasonDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
-import io.muster.codecs.HandOverWaitsDecoder;
 import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
 import io.muster.codecs.SetRegionDecoder;
@@ -165,6 +166,7 @@ final class CommandDispatcher
     private final MakeDurableDecoder makeDurable = new MakeDurableDecoder();
     private final InstanceBlockedDecoder instanceBlocked = new InstanceBlockedDecoder();
     private final DescribeVersionDecoder describeVersion = new DescribeVersionDecoder();
+    private final ReportSupplyDecoder reportSupply = new ReportSupplyDecoder();
     private final VersionLoadedDecoder versionLoaded = new VersionLoadedDecoder();
     private final ReportFitDecoder reportFit = new ReportFitDecoder();
     private final RequestTransferDecoder requestTransfer = new RequestTransferDecoder();
@@ -380,6 +382,8 @@ final class CommandDispatcher
                 versions.on(from, describeVersion.wrapAndApplyHeader(buffer, offset, header));
             case VersionLoadedDecoder.TEMPLATE_ID ->
                 versions.on(from, versionLoaded.wrapAndApplyHeader(buffer, offset, header));
+            case ReportSupplyDecoder.TEMPLATE_ID ->
+                versions.on(from, reportSupply.wrapAndApplyHeader(buffer, offset, header));
             case ReportFitDecoder.TEMPLATE_ID -> versions.on(reportFit.wrapAndApplyHeader(buffer, offset, header));
             case RequestTransferDecoder.TEMPLATE_ID ->
                 on(from, requestTransfer.wrapAndApplyHeader(buffer, offset, header));

@@ -65,7 +65,7 @@ final class ContentKeeper
     {
         try
         {
-            final List<PageContent> contents = PageIndex.of(bundles.pathOf(bundle)).contents();
+            final List<PageContent> contents = PageIndex.ofAll(bundles.pathOf(bundle)).contents();
             return new KeptPage(contents, new ArrayDeque<>(contents));
         }
         catch (final CodedException unreadable)

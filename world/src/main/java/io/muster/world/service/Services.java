@@ -3,11 +3,13 @@ package io.muster.world.service;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.CallForEngineDecoder;
 import io.muster.codecs.CallRanDecoder;
 import io.muster.codecs.CallServiceDecoder;
 import io.muster.codecs.Capability;
 import io.muster.codecs.CheckTicketDecoder;
 import io.muster.codecs.CreatedForCallerDecoder;
+import io.muster.codecs.EngineCallEndedEncoder;
 import io.muster.codecs.ReadNoticesDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ServicesOfferedDecoder;
@@ -31,6 +33,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** The services in a world node: calls of players and of the backend, and the work that waits in the store. */
 public final class Services
@@ -135,6 +139,25 @@ public final class Services
     public void on(final CreatedForCallerDecoder event)
     {
         parts.creations.on(event);
+    }
+
+    /** The game node repeats a call until it has an outcome, so an outage gets no reply. */
+    public void on(final CallForEngineDecoder packet)
+    {
+        final int nodeId = packet.nodeId();
+        final long requestId = packet.requestId();
+        call(Math.max(0, packet.accountId()), packet.method(), packet.arguments(), packet.keyHash())
+            .thenAccept((reply) ->
+            {
+                final byte[] text =
+                    (reply.code() == RefusalCode.NONE ? reply.text() : reply.explanation()).getBytes(UTF_8);
+                if (!reply.isAway() && reply.code() != RefusalCode.STORE_REJECTED)
+                {
+                    parts.outbox.send(nodeId, (buffer, header) -> new EngineCallEndedEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header).requestId(requestId).code(reply.code())
+                        .putText(text, 0, text.length).limit());
+                }
+            });
     }
 
     public void on(final CheckTicketDecoder packet)

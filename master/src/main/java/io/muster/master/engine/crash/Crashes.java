@@ -1,6 +1,7 @@
 package io.muster.master.engine.crash;
 
 import io.muster.codecs.Capability;
+import io.muster.codecs.CrashKind;
 import io.muster.codecs.CrashRecordDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.ReportCrashDecoder;
@@ -41,7 +42,7 @@ public final class Crashes
         CRASHES.text("game", CrashRecordDecoder.gameTypeEncodingOffset(), GameTypes.LENGTH);
     private static final Field NODE = CRASHES.number("node", CrashRecordDecoder.nodeIdEncodingOffset(), Integer.BYTES);
     private static final Field KIND = CRASHES.words("kind", CrashRecordDecoder.kindEncodingOffset(),
-        List.of("", "threw", "not-loaded", "not-started", "stuck", "fatal"));
+        List.of("", "threw", "not-loaded", "not-started", "stuck", "fatal", "engine"));
     private static final Field TICK = CRASHES.number("tick", CrashRecordDecoder.tickEncodingOffset(), Long.BYTES);
     private static final Field TIME_MS =
         CRASHES.number("time-ms", CrashRecordDecoder.timestampMsEncodingOffset(), Long.BYTES);
@@ -96,7 +97,9 @@ public final class Crashes
         final long instanceId = command.instanceId();
         final boolean isOfCall = directories.settings().level().has(Capability.SERVICES) &&
             ServiceCalls.isId(instanceId);
-        if (instanceId <= 0 || !isOfCall && !directories.instances().hasExisted(instanceId))
+        final boolean isOfServer = directories.settings().level().has(Capability.ENGINE_SERVERS) &&
+            instanceId >= CrashLimits.FIRST_SERVER_ID && command.kindRaw() == CrashKind.ENGINE.value();
+        if (instanceId <= 0 || !isOfCall && !isOfServer && !directories.instances().hasExisted(instanceId))
         {
             return;
         }

@@ -31,6 +31,7 @@ public final class Directories
     private final UserDirectory users;
     private final GuildMembers guildMembers;
     private final RegionDirectory regions;
+    private final ServerSupplies supplies;
 
     /** @param initial limits and times in force until the log has its own. */
     public Directories(final EngineSettings initial)
@@ -55,6 +56,7 @@ public final class Directories
         users = new UserDirectory(tables, nodes);
         guildMembers = new GuildMembers(tables);
         regions = new RegionDirectory(tables, nodes, instances, users);
+        supplies = new ServerSupplies(tables);
     }
 
     /** Returns the limits and times in force. */
@@ -123,6 +125,12 @@ public final class Directories
     public RegionDirectory regions()
     {
         return regions;
+    }
+
+    /** Returns the engine servers that the game nodes have for new instances. */
+    public ServerSupplies supplies()
+    {
+        return supplies;
     }
 
     /** Returns the instances, starting or running. */

@@ -1,6 +1,7 @@
 package io.muster.master.engine.seat;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ServerSupply;
 import io.muster.codecs.VersionState;
 import io.muster.master.engine.directory.ClientTypes;
 import io.muster.master.engine.directory.Directories;
@@ -12,6 +13,7 @@ import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.NodeVersions;
 import io.muster.master.engine.directory.RegionDirectory;
 import io.muster.master.engine.directory.SampleDirectory;
+import io.muster.master.engine.directory.ServerSupplies;
 import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.operation.OperationDirectory;
@@ -22,7 +24,8 @@ import java.util.function.IntPredicate;
 
 /**
  * Selects the game node for a new instance: among those that run the game and have capacity, the least loaded one.
- * During a roll those that have restarted come first, because the others would soon end the instance.
+ * During a roll those that have restarted come first, because the others would soon end the instance. A node that must
+ * first start an engine server comes last.
  * <p>
  * It also selects the version, which must fit all players: the trial if its share is due, or else the current version.
  * A game that is in neither runs the version that the node has in its own jars.
@@ -37,6 +40,7 @@ public final class Placement
     private final NodeVersions nodeVersions;
     private final ClientTypes clientTypes;
     private final RegionDirectory regions;
+    private final ServerSupplies supplies;
     private final OperationDirectory operations;
     private final IntPredicate hasRoomForResults;
     private final SortedCursor byLoad = new SortedCursor();
@@ -46,6 +50,8 @@ public final class Placement
     private Node node;
     private int type;
     private int seats;
+    /** True if the node of the last search has no engine server ready. */
+    private boolean isSlow;
 
     /** @param hasRoomForResults false for a number of instances whose results the feed might lose. */
     public Placement(
@@ -61,6 +67,7 @@ public final class Placement
         nodeVersions = directories.nodeVersions();
         clientTypes = directories.clientTypes();
         regions = directories.regions();
+        supplies = directories.supplies();
     }
 
     /** Returns an empty list for the users whose clients the next instance must fit. */
@@ -167,8 +174,9 @@ public final class Placement
     private RefusalCode search(final int deployed, final int seatsAsked, final long startedSinceMs)
     {
         RefusalCode refusal = RefusalCode.GAME_TYPE_UNKNOWN;
+        isSlow = false;
         nodes.seekLeastLoaded(byLoad);
-        while (byLoad.slot() != Slab.NONE && refusal != RefusalCode.NONE)
+        while (byLoad.slot() != Slab.NONE && (refusal != RefusalCode.NONE || isSlow))
         {
             final Node candidate = nodes.at(byLoad.slot());
             if (candidate.isUp() && !candidate.isDraining() && candidate.hasStartedSince(startedSinceMs) &&
@@ -238,6 +246,14 @@ public final class Placement
         {
             return RefusalCode.GAME_NODES_FULL;
         }
+        final ServerSupply supply =
+            supplies.of(candidate, versions.nameOf(gameOffered), gameTypes.head(type), gameTypes.tail(type));
+        if (supply == ServerSupply.NONE || supply == ServerSupply.STARTING && isSlow)
+        {
+            return RefusalCode.GAME_NODES_FULL;
+        }
+
+        isSlow = supply == ServerSupply.STARTING;
         node = candidate;
         game = gameOffered;
         seats = seatsOffered;

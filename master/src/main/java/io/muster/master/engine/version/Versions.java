@@ -6,6 +6,7 @@ import io.muster.codecs.DescribeVersionDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.ReportFitDecoder;
+import io.muster.codecs.ReportSupplyDecoder;
 import io.muster.codecs.TypesAnnouncedEncoder;
 import io.muster.codecs.VersionLoadedDecoder;
 import io.muster.codecs.VersionState;
@@ -110,6 +111,11 @@ public final class Versions implements Feature
         reports.on(from, command);
     }
 
+    public void on(final Node from, final ReportSupplyDecoder command)
+    {
+        directories.supplies().on(from, command);
+    }
+
     public void on(final ReportFitDecoder command)
     {
         clientTypes.addFit(command.clientTypes(), command.gameTypes());
@@ -183,6 +189,7 @@ public final class Versions implements Feature
         {
             reports.onNodeLost(node);
             directories.nodeVersions().remove(node);
+            directories.supplies().remove(node);
             states.updateLive();
         }
     }
