@@ -61,6 +61,7 @@
         <!-- Players' connections: the field's standard event loop, WebSocket and TLS in one. -->
         <netty.version>4.2.18.Final</netty.version>
         <!-- The admin API: routes and checks requests by its OpenAPI document, on the Netty that is here already.
+             Game nodes answer engine servers with its core: HTTP/1.1, HTTP/2 and WebSocket on one port.
              5.2 needs a later Netty than the session nodes have. -->
         <vertx.version>5.1.6</vertx.version>
         <!-- Charts of the web console: 50 KB, and fast enough to redraw every second. The npm package, from Central. -->
@@ -260,6 +261,11 @@
                 <groupId>net.openhft</groupId>
                 <artifactId>chronicle-core</artifactId>
                 <version>${chronicle-core.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.vertx</groupId>
+                <artifactId>vertx-core</artifactId>
+                <version>${vertx.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.vertx</groupId>

@@ -109,7 +109,7 @@ final class VersionCalls
         return withScratch(vertx, (file) -> vertx.executeBlocking(() ->
         {
             cluster.download(VersionFile.of(name), Path.of(file));
-            return wantsPage && !PageIndex.of(Path.of(file)).isEmpty();
+            return wantsPage && !PageIndex.ofAll(Path.of(file)).isEmpty();
         }, false).compose((addsPage) ->
         {
             response.putHeader("Content-Type", "application/zip");

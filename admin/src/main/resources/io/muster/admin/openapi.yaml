@@ -619,6 +619,35 @@ paths:
           description: The result.
           content: {application/json: {schema: {$ref: "#/components/schemas/GamePage"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/engine-servers:
+    get:
+      operationId: listEngineServers
+      summary: The engine servers of all game nodes.
+      x-role: viewer
+      x-cluster-call: {name: ENGINE_SERVERS}
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/EngineServerPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/engine-servers/{server}:
+    get:
+      operationId: getEngineServer
+      summary: An engine server with its last output. Each node also keeps the last 32 that have ended.
+      x-role: operator
+      x-cluster-call: {name: ENGINE_SERVER}
+      parameters:
+        - name: server
+          in: path
+          required: true
+          description: The name of the server.
+          schema: {type: string, maxLength: 64}
+          example: duel-1-7
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/EngineServer"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/snapshots:
     get:
       operationId: listSnapshots
@@ -2629,6 +2658,24 @@ components:
         jars: {type: string}
         stackTrace: {type: string}
         replay: {type: string}
+    EngineServer:
+      type: object
+      description: A process of an engine. Only getEngineServer fills `output`.
+      required: [name]
+      properties:
+        name: {type: string}
+        game: {type: string}
+        version: {type: string}
+        state: {type: string, description: "starting, ready, reserved, allocated, stopping, unhealthy or ended"}
+        node: {type: integer, format: int64}
+        port: {type: integer}
+        pid: {type: integer, format: int64}
+        instance: {type: integer, format: int64}
+        players: {type: integer}
+        memoryBytes: {type: integer, format: int64}
+        startedMs: {type: integer, format: int64}
+        failure: {type: string}
+        output: {type: array, items: {type: string}}
     Mailbox:
       type: object
       description: A message that waits for a user.
@@ -3846,6 +3893,13 @@ components:
         - required: [items]
           properties:
             items: {type: array, items: {$ref: "#/components/schemas/Friend"}}
+    EngineServerPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/EngineServer"}}
+            silentNodes: {type: array, items: {type: string}}
     GamePage:
       allOf:
         - {$ref: "#/components/schemas/Page"}

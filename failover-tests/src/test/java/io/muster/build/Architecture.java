@@ -113,7 +113,7 @@ final class Architecture
             only("com.sun.net.httpserver..", "benchmarks.calls", "benchmarks.play"),
             only("picocli..", "console", "benchmarks", "failover"),
             only("org.jline..", "console.replay"),
-            only("io.vertx..", "admin", "server.page"),
+            only("io.vertx..", "admin", "server.page", "game.engine"),
             only("org.yaml.snakeyaml..", "admin"),
             only("uk.co.real_logic.."),
             only("com.googlecode.cqengine..", "benchmarks"),

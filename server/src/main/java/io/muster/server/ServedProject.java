@@ -227,6 +227,8 @@ final class ServedProject implements AutoCloseable
         try
         {
             sendPage(cluster);
+            PageUpload.sendBuilds(cluster, project.bundle(), project.buildFiles(), new ProgressLine())
+                .ifPresent(System.out::println);
             // A server of 0.4 has not deployed a built project, so its operator has changed such parts by commands.
             final List<String> own = jar == null ? List.of() : VersionParts.overriddenBy(project.bundle(), cluster);
             if (!own.isEmpty())

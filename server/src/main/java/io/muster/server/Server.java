@@ -251,6 +251,7 @@ public final class Server implements Node
         if (!isClosed)
         {
             final GameNode node = new GameNode(settings.ofGame(jars, overrides), threads);
+            node.offerPlayerHost(Endpoint.withoutBrackets(url().replaceFirst("^\\w+://(.*?)(:\\d+)?([/?].*)?$", "$1")));
             if (checksRestores)
             {
                 node.checkRestores();

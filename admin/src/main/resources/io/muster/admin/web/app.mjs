@@ -23,6 +23,7 @@ import * as auditPage from './pages/audit.mjs';
 import * as chatPage from './pages/chat.mjs';
 import * as crashesPage from './pages/crashes.mjs';
 import * as drillsPage from './pages/drills.mjs';
+import * as enginesPage from './pages/engines.mjs';
 import * as eventsPage from './pages/events.mjs';
 import * as gamesPage from './pages/games.mjs';
 import * as guildsPage from './pages/guilds.mjs';
@@ -43,7 +44,9 @@ import * as usersPage from './pages/users.mjs';
 
 const GROUPS = {
     Cluster: { overview: overviewPage, masters: mastersPage, nodes: nodesPage, operations: operationsPage },
-    Content: { games: gamesPage, services: servicesPage, areas: areasPage, instances: instancesPage },
+    Content: {
+        games: gamesPage, services: servicesPage, areas: areasPage, instances: instancesPage, engines: enginesPage
+    },
     Players: { users: usersPage, accounts: accountsPage, matches: matchesPage },
     Social: { parties: partiesPage, guilds: guildsPage, chat: chatPage, leaderboards: leaderboardsPage },
     History: { timeline: timelinePage, crashes: crashesPage, replay: replayPage, audit: auditPage, events: eventsPage },

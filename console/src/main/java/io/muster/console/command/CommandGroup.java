@@ -17,7 +17,7 @@ public enum CommandGroup
     RELEASES("Release a game", "deploy versions rollback config"),
     TRIALS("Try Muster on this machine", "demo up down realm cache-classes"),
     PROCESSES("Run a server, or a process of a cluster", "serve node join admin host leave"),
-    WATCHING("Watch a cluster", "status top find nodes instances events operations operation audit"),
+    WATCHING("Watch a cluster", "status top find nodes instances engines events operations operation audit"),
     CHANGES("Change a cluster",
         "settings start stop restart drain move promote demote replace roll upgrade token"),
     STORAGE("Keep the data", "backup restore snapshot store"),

@@ -96,14 +96,18 @@ public final class CrashesCommand implements MusterCommand
         {
             case "threw" -> isCall ? "threw" : "threw in tick " + crash.path("tick").asLong();
             case "not-loaded", "not-started" -> "failed to start";
+            case "engine" -> "failed";
             case "stuck" -> "did not return";
             default -> "ended its node";
         };
         final String replay = crash.has("replay") ? crash.path("replay").asText() : "none, since " +
             (kind.equals("not-loaded") ? "the game failed before its first call" : "the node has no capture.dir");
-        return (isCall ? "call " : "instance ") + crash.path("id").asLong() + " of " + crash.path("game").asText() +
+        final boolean isServer = crash.path("id").asLong() >= CrashLimits.FIRST_SERVER_ID;
+        return (isCall ? "call " : isServer ? "server " : "instance ") + crash.path("id")
+            .asLong() + " of " + crash.path("game").asText() +
             " " + event + ", on node " + crash.path("node").asInt() + " at " +
             Instant.ofEpochMilli(crash.path("timeMs").asLong()).truncatedTo(ChronoUnit.SECONDS) + "\n" +
-            crash.path("stackTrace").asText().indent(2) + "  replay: " + replay;
+            crash.path("stackTrace").asText().indent(2) +
+            (kind.equals("engine") ? "  replay: none for an engine server" : "  replay: " + replay);
     }
 }

@@ -78,7 +78,22 @@ final class GameProject
     void writeDungeon() throws IOException
     {
         writeBuild(filled("dungeon-libraries.txt"));
-        final Path template = muster.home.resolve("templates/dungeon");
+        copyTemplate("dungeon");
+        copySdk();
+    }
+
+    /** Copies the duel, whose rules run in a headless Godot. */
+    void writeGodotServer() throws IOException
+    {
+        writeBuild("");
+        copyTemplate("godot-server");
+        write("godot/.gitignore", "/.godot/\n".getBytes(StandardCharsets.UTF_8));
+        muster.writeGodotAddOn(root);
+    }
+
+    private void copyTemplate(final String folder) throws IOException
+    {
+        final Path template = muster.home.resolve("templates").resolve(folder);
         for (final Path file : filesIn(template))
         {
             final byte[] content = Files.readAllBytes(file);
@@ -86,7 +101,6 @@ final class GameProject
                 file.toString().endsWith(".png") ? content :
                 renamed(new String(content, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8));
         }
-        copySdk();
     }
 
     /** Adds a client for Godot to the project of the small game. */
@@ -106,8 +120,8 @@ final class GameProject
     private String renamed(final String text)
     {
         return text.replace("my-game", name).replace("muster-client.tgz", muster.sdkName())
-            .replace("games.dungeon", packageName)
-            .replace("java/games/dungeon", "java/" + packageName.replace('.', '/'));
+            .replaceAll("games\\.(dungeon|duel)", packageName)
+            .replaceAll("java/games/(dungeon|duel)", "java/" + packageName.replace('.', '/'));
     }
 
     /** @param libraries further dependencies, as lines of the pom. */

@@ -36,7 +36,8 @@ public final class NewCommand implements MusterCommand
     private static final int NAME_MAX = 16;
     private static final String DUNGEON = "dungeon";
     private static final String KOTLIN = "kotlin";
-    private static final List<String> TEMPLATES = List.of("coins", DUNGEON, KOTLIN);
+    private static final String GODOT_SERVER = "godot-server";
+    private static final List<String> TEMPLATES = List.of("coins", DUNGEON, KOTLIN, GODOT_SERVER);
 
     @Spec
     private CommandSpec spec;
@@ -51,7 +52,7 @@ public final class NewCommand implements MusterCommand
 
     @Option(names = "--template", paramLabel = "NAME",
         description = "coins, the default: a small game to begin with; dungeon: a whole co-op game with a town; " +
-        "kotlin: the small game in Kotlin, for Gradle")
+        "kotlin: the small game in Kotlin, for Gradle; godot-server: a duel whose rules run in Godot")
     private String template;
 
     @Option(names = "--client", paramLabel = "ENGINE",
@@ -74,7 +75,7 @@ public final class NewCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "the only client is godot, not " + client);
         }
-        if (client != null && (isBytes || DUNGEON.equals(template)))
+        if (client != null && (isBytes || DUNGEON.equals(template) || GODOT_SERVER.equals(template)))
         {
             throw new ParameterException(spec.commandLine(), "--client needs the template coins or kotlin; " +
                 "docs/clients/godot.md says how to add Godot to another game");
@@ -95,6 +96,10 @@ public final class NewCommand implements MusterCommand
             if (DUNGEON.equals(template))
             {
                 new GameProject(root, name).writeDungeon();
+            }
+            else if (GODOT_SERVER.equals(template))
+            {
+                new GameProject(root, name).writeGodotServer();
             }
             else if (KOTLIN.equals(template))
             {

@@ -4,6 +4,7 @@ import io.muster.console.Muster;
 import io.muster.console.command.DebugOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
+import io.muster.game.engine.EngineHosting;
 import io.muster.node.process.NodeProcess;
 import io.muster.operations.local.JvmCommandLine;
 import io.muster.operations.local.PortBlock;
@@ -37,6 +38,10 @@ import java.util.Optional;
     })
 public final class DevCommand implements MusterCommand
 {
+    /** The ports of the second and third master, which one server does not use. */
+    private static final int ENGINE_OFFSET = 10;
+    private static final int ENGINE_PORTS = 20;
+
     @Parameters(paramLabel = "DIRECTORY", description = "a project for Maven or Gradle; or a jar from any build," +
         " or a directory with one")
     private Path root;
@@ -95,7 +100,9 @@ public final class DevCommand implements MusterCommand
             Project.of(root, work.toAbsolutePath().normalize(), false),
             Map.of("master.strict", "false", "server.backupInterval", "0s",
             "game.workers", "1", "match.queueDir", "", "admin.port", String.valueOf(ports.adminPort() + 1),
-            "mail.url", "print", "services.pretendedStore", "true"), System.out, Muster::inOwnJvm);
+            "mail.url", "print", "services.pretendedStore", "true",
+            EngineHosting.PORTS, ports.port(ENGINE_OFFSET) + "-" + ports.port(ENGINE_OFFSET + ENGINE_PORTS - 1)),
+            System.out, Muster::inOwnJvm);
         NodeProcess.run(options.arguments(null, settings).toArray(String[]::new), (given) -> new DevServer(
             given, options,
             new DevServer.Clients(root.resolve("web"), isPageOff ? 0 : ports.adminPort(), cSharpFolder,

@@ -134,6 +134,8 @@ public final class DeployCommand implements MusterCommand
         project().pageFiles()
             .flatMap((files) -> PageUpload.send(cluster::store, release.bundle, files, new ProgressLine(err)))
             .ifPresent(err::println);
+        PageUpload.sendBuilds(cluster, release.bundle, project().buildFiles(), new ProgressLine(err))
+            .ifPresent(err::println);
     }
 
     /** A version without a page would take the game from the players, so it gets the page of the current one. */

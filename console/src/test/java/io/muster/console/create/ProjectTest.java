@@ -109,7 +109,8 @@ class ProjectTest
         assertEquals(2, new CommandLine(new NewCommand()).setErr(new PrintWriter(errors))
             .execute(root.toString(), "--template", "dungeon", "--bytes"));
 
-        assertTrue(errors.toString().contains("templates are coins, dungeon, kotlin, not ../docs"), errors::toString);
+        assertTrue(errors.toString().contains("templates are coins, dungeon, kotlin, godot-server, not ../docs"),
+            errors::toString);
         assertFalse(Files.exists(root));
     }
 

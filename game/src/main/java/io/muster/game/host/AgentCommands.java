@@ -12,6 +12,7 @@ import io.muster.codecs.ReportDrainEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.SetRegionEncoder;
 import io.muster.game.GameType;
+import io.muster.game.engine.EngineServers;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.version.VersionReports;
 import io.muster.node.link.ClusterRules;
@@ -32,6 +33,7 @@ final class AgentCommands
     final VersionReports versions;
 
     private final CrashSender crashes;
+    private final EngineServers engines;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ChangeCapacityEncoder changeCapacity = new ChangeCapacityEncoder();
     private final InstanceEndedEncoder instanceEnded = new InstanceEndedEncoder();
@@ -60,13 +62,16 @@ final class AgentCommands
     private boolean isLinkUp;
     private boolean isDraining;
     private int reportedLeft;
+    private List<GameType> warm = List.of();
 
     AgentCommands(
         final List<GameType> types,
         final GameSettings settings,
         final CrashSender crashes,
-        final VersionReports versions)
+        final VersionReports versions,
+        final EngineServers engines)
     {
+        this.engines = engines;
         this.versions = versions;
         zone = MessageConverter.keywordOf(settings.zone);
         region = settings.region;
@@ -109,6 +114,7 @@ final class AgentCommands
         assets.onRules(rules);
         samples.on(rules);
         versions.onRules(rules);
+        engines.link.onRules(rules);
     }
 
     /** Discards all commands: the master has removed this node and its instances. */
@@ -117,6 +123,7 @@ final class AgentCommands
         declarations.markSent();
         samples.linkDown();
         versions.linkDown();
+        engines.link.linkDown();
         collections.linkDown();
         leaderboards.linkDown();
         abandoned.clear();
@@ -191,7 +198,18 @@ final class AgentCommands
         return declarations.sendPending(master) && samples.sendPending(master) && collections.sendPending(master) &&
             leaderboards.sendPending(master) && sendZone(master) && sendRegion(master) && sendCapacity(master) &&
             (!isLinkUp || assets.sendPending(master) && crashes.send(master)) && sendAbandoned(master) &&
-            sendBlocked(master) && sendVersions(master);
+            sendBlocked(master) && sendSupplies(master) && sendVersions(master);
+    }
+
+    private boolean sendSupplies(final MasterPort master)
+    {
+        final List<GameType> wanted = isDraining ? List.of() : versions.upcoming();
+        if (wanted != warm)
+        {
+            warm = wanted;
+            engines.keepWarm(warm);
+        }
+        return !engines.link.hasReports() || engines.link.report((it) -> master.send(it, 0, it.capacity()));
     }
 
     private boolean sendVersions(final MasterPort master)

@@ -1,7 +1,7 @@
 package io.muster.game.host;
 
 import io.muster.game.DocumentCollection;
-import io.muster.game.GameType;
+import io.muster.game.engine.EngineType;
 import io.muster.game.version.Declarations;
 
 import java.util.List;
@@ -16,7 +16,7 @@ final class CollectionDeclarations
     /** Begins the declarations again, with or without those of the samples. */
     void select(final SampleSwitch samples)
     {
-        collections = samples.declarations(GameType::collections, DocumentCollection::name);
+        collections = samples.declarations(EngineType::declaredBy, DocumentCollection::name);
         next = 0;
     }
 

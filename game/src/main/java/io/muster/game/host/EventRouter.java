@@ -168,6 +168,7 @@ final class EventRouter implements LinkListener
                 commands.onSlotsChanged();
                 store.receive(buffer, offset, length);
                 events.on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));
+                agent.engines.on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));
             }
             case BalancesReportedDecoder.TEMPLATE_ID -> store.receive(buffer, offset, length);
             case SamplesListedDecoder.TEMPLATE_ID ->

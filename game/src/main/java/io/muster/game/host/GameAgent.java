@@ -4,6 +4,7 @@ import io.muster.game.GameType;
 import io.muster.game.call.ServiceHost;
 import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
+import io.muster.game.engine.EngineLink;
 import io.muster.game.guard.StepLimits;
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.saved.SaveChannel;
@@ -44,6 +45,7 @@ public final class GameAgent implements Agent
     final NodeResume resume;
     final NodeStop stop;
     final ServiceHost services;
+    final EngineLink engines;
     final PacketBacklogs backlogs;
 
     private final NanoClock clock;
@@ -88,14 +90,15 @@ public final class GameAgent implements Agent
         this.counters = counters;
         workers = new WorkerPool(channels);
         commands = new AgentCommands(
-            types, settings, new CrashSender(environment.reports()::nextCrash), versions);
+            types, settings, new CrashSender(environment.reports()::nextCrash), versions, environment.engines());
+        engines = environment.engines().link;
         watchdog = new WorkerWatchdog(workers, commands, counters, environment, settings);
         blockedSteps = new BlockedSteps(workers, commands, settings.limits.standbyTimeoutNs());
         store = environment.store();
         events = environment.events();
         longPackets = new LongPackets(nodeId, toPlayers);
         toWorld = longPackets::send;
-        packets = new PacketRouter(workers, store, events, services, longPackets,
+        packets = new PacketRouter(workers, store, events, services, engines, longPackets,
             new RegionProbes(environment.players(), nodeId), counters);
         deferral = new InputDeferral(channels.stream().map(WorkerChannel::progress).toList(), clock.nanoTime());
         players = environment.players();
@@ -207,7 +210,7 @@ public final class GameAgent implements Agent
 
     private int sendToWorld(final long nowNs)
     {
-        return store.sendPackets(toPlayers) + events.poll(nowNs, toPlayers);
+        return store.sendPackets(toPlayers) + events.poll(nowNs, toPlayers) + engines.poll(nowNs, toWorld);
     }
 
     private int sendCommands(final long nowNs)
@@ -233,7 +236,7 @@ public final class GameAgent implements Agent
             spoolWaitEndNs = nowNs + SPOOL_WAIT_NS;
             return workers.instances();
         }
-        return store.isSettled() && events.isSettled() || nowNs - spoolWaitEndNs >= 0 ? 0 : 1;
+        return store.isSettled() && events.isSettled() && engines.isSettled() || nowNs - spoolWaitEndNs >= 0 ? 0 : 1;
     }
 
     private Action onCommand(

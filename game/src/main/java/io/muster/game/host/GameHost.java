@@ -65,6 +65,7 @@ public final class GameHost implements AutoCloseable
             final InstanceHost host = new InstanceHost(settings.limits, stepLimits, channel.commands(),
                 channel.toPlayers(), environment.journals().get(), new StoreClient(environment.store(), i),
                 environment.events().newRecorder(), counted, environment.reports());
+            host.useEngines(environment.engines());
             hosts.add(host);
             workers.add(new WorkerAgent(i, services.nodeId(), clock, channel, library, host, environment.loader(),
                 environment.secrets(), counters));

@@ -7,6 +7,10 @@ import io.muster.game.GameType;
 import io.muster.game.call.ServiceTools;
 import io.muster.game.crash.CrashQueue;
 import io.muster.game.crash.FatalFaults;
+import io.muster.game.engine.BuildCache;
+import io.muster.game.engine.EngineFile;
+import io.muster.game.engine.EngineServers;
+import io.muster.game.engine.EngineHosting;
 import io.muster.game.guard.GameThread;
 import io.muster.game.instance.RestoreChecks;
 import io.muster.game.jar.JarVersion;
@@ -68,6 +72,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 
 /** A game node: a media driver, the game agent, workers for instances, threads that load games, and the spool. */
 public final class GameNode implements Node
@@ -87,6 +92,7 @@ public final class GameNode implements Node
     /** Exists before the jars are loaded, whose static initializers may log. */
     private final LogWriter gameLog =
         resources.add(LogWriter.ofProcess((line) -> System.out.println(line), (line) -> System.err.println(line)));
+    private EngineHosting engineSettings;
     private Capture capture;
     private boolean checksRestores;
     private volatile FatalFaults fatalFaults;
@@ -104,6 +110,7 @@ public final class GameNode implements Node
         link = new LinkSettings(settings, node);
         captureSettings = new CaptureSettings(settings);
         game = new GameSettings(settings);
+        engineSettings = EngineHosting.of(settings);
         ScratchDirectory.keepIn(game.spoolDir(node.nodeId).resolve("tmp"));
         gameTypes = GameTypeRegistry.withJars(game.types, game.jars);
         settings.require(game.savesGames || game.durableTypes.equals(Set.of("")), "game.durable needs game.savedGames");
@@ -113,6 +120,12 @@ public final class GameNode implements Node
     public void checkRestores()
     {
         checksRestores = true;
+    }
+
+    /** Sets the default of {@code game.playerHost}. To be called before the start. */
+    public void offerPlayerHost(final String host)
+    {
+        engineSettings = engineSettings.orHost(host);
     }
 
     public static void main(final String[] args)
@@ -141,6 +154,7 @@ public final class GameNode implements Node
             JarList.of(game.jars).forEach((jar) -> LibraryWarnings.of(jar).forEach(GameNode::warn));
         }
         gameTypes.requireAll("game.durable", game.durableTypes);
+        engineSettings.check(gameTypes.types());
         final VersionLibrary library = openLibrary();
         capture = resources.add(
             new CaptureThread(captureSettings, NodeKind.GAME, node.nodeId, counters, onFailure)).capture();
@@ -154,6 +168,11 @@ public final class GameNode implements Node
         final LoaderThreads loaders = resources.add(new LoaderThreads(game.loaders, game.instancesMax));
         final EventSender events = new EventSender(node.nodeId, game.eventRingBytes, SystemEpochClock.INSTANCE);
         final LocalPeers local = threadSource.localPeers();
+        final VersionTransfer masters =
+            new VersionTransfer(link.members.all(), node.status.tokenFile(), node.status.key());
+        final EngineServers engines = new EngineServers(engineSettings.orHost(node.host), node.nodeId,
+            new BuildCache(game.spoolDir(node.nodeId).resolve(EngineFile.FOLDER), masters::copy), log::onServerFailed,
+            GameNode::warn, threads::wake);
         final HostEnvironment environment = new HostEnvironment(
             (listener) -> MasterPort.of(
                 new MasterLink(link, aeron, registration, listener, counters, capture.createRing())),
@@ -164,10 +183,12 @@ public final class GameNode implements Node
             saves.channel(),
             events,
             new SecureRandom(),
-            log);
+            log,
+            engines);
         saves.loadVersions(library);
-        final GameHost host = new GameHost(game, gameTypes.types(), library, masterFiles(spool, threads),
-            RunClock.INSTANCE, counters, environment, serviceTools(threads));
+        final GameHost host = new GameHost(game, gameTypes.types(), library,
+            masterFiles(masters, spool, engines, threads), RunClock.INSTANCE, counters, environment,
+            serviceTools(threads));
         host.checkRestores(checksRestores ? new RestoreChecks(RunClock.INSTANCE, loaders, log) : null);
         fatalFaults = new FatalFaults(crashes, (thread) -> host.workers().stream()
             .filter((worker) -> worker.roleName().equals(thread.getName()))
@@ -185,6 +206,7 @@ public final class GameNode implements Node
         }
         resources.add(events::awaitSettled);
         resources.add(spool::awaitSettled);
+        resources.add(engines);
         host.workers().forEach((worker) ->
             resources.runAbandonable(worker, threads.idleStrategy(worker::timerNs, worker::hasUrgent), onFailure,
                 (work) -> new GameThread(work, host.stepLimits())));
@@ -194,7 +216,7 @@ public final class GameNode implements Node
         final NodeAlerts alerts = new NodeAlerts();
         alerts.watchDisk(game.spoolDir(node.nodeId), node.diskBytesMin);
         new StorePages(spool.channel())
-            .addTo(resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered)))
+            .addTo(engines.addTo(resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered))))
             .settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).alerts(alerts)
             .text("region", () -> node.region)
             .problem(log::problem).probes(probes(threads, log, host.agent().versions()))
@@ -228,10 +250,17 @@ public final class GameNode implements Node
         return library;
     }
 
-    private MasterFiles masterFiles(final SpoolThread spool, final NodeThreads threads)
+    private MasterFiles masterFiles(
+        final VersionTransfer masters, final SpoolThread spool, final EngineServers engines, final NodeThreads threads)
     {
-        return new MasterFiles(new VersionTransfer(link.members.all(), node.status.tokenFile(), node.status.key()),
-            (types) -> gameTypes.checkVersion(types, spool.channel().isServed), threads::wake);
+        final UnaryOperator<List<GameType>> taken = (types) -> types.stream().filter((type) ->
+            game.types.isBlank() || gameTypes.types().stream().anyMatch((it) -> it.name().equals(type.name())))
+            .toList();
+        return new MasterFiles(masters, (types) ->
+        {
+            gameTypes.checkVersion(types, spool.channel().isServed);
+            engineSettings.check(taken.apply(types));
+        }, (types) -> engines.tryOut(taken.apply(types)), threads::wake);
     }
 
     private static void connect(final WorkerAgent worker, final LocalPeers local, final NodeThreads threads)

@@ -1,5 +1,6 @@
 package io.muster.game.host;
 
+import io.muster.game.engine.EngineServers;
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostListener;
 import io.muster.game.saved.SaveChannel;
@@ -24,6 +25,7 @@ import java.util.random.RandomGenerator;
  * @param events   the sender of the events that games record.
  * @param secrets  draws the keys of instances, on the threads of all workers. Predictable only in tests.
  * @param reports  receives events that an operator must know.
+ * @param engines  the servers of games that run in an engine.
  */
 public record HostEnvironment(
     Function<LinkListener, MasterPort> linkOf,
@@ -34,9 +36,25 @@ public record HostEnvironment(
     SaveChannel saves,
     EventSender events,
     RandomGenerator secrets,
-    HostListener reports)
+    HostListener reports,
+    EngineServers engines)
 {
     private static final int EVENT_RING_BYTES = 64 << 10;
+
+    /** Creates the environment of a host without engine servers. */
+    public HostEnvironment(
+        final Function<LinkListener, MasterPort> linkOf,
+        final PlayPort players,
+        final Executor loader,
+        final Supplier<Journal> journals,
+        final StoreChannel store,
+        final SaveChannel saves,
+        final EventSender events,
+        final RandomGenerator secrets,
+        final HostListener reports)
+    {
+        this(linkOf, players, loader, journals, store, saves, events, secrets, reports, EngineServers.none());
+    }
 
     /** Creates the environment of a host without a store, which saves no games. */
     public HostEnvironment(

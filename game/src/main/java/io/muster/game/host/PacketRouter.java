@@ -4,6 +4,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.muster.codecs.AttachSeatDecoder;
 import io.muster.codecs.CallFaultedDecoder;
+import io.muster.codecs.EngineCallEndedDecoder;
 import io.muster.codecs.EventsAppendedDecoder;
 import io.muster.codecs.FlushSeatDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -16,6 +17,7 @@ import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.game.call.ServiceHost;
 import io.muster.game.dispatch.WorkerPool;
+import io.muster.game.engine.EngineLink;
 import io.muster.game.standby.Standbys;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
@@ -55,6 +57,7 @@ final class PacketRouter implements FragmentHandler
     private final StoreChannel store;
     private final EventSender events;
     private final ServiceHost services;
+    private final EngineLink engines;
     private final LongPackets longPackets;
     private final RegionProbes probes;
     private final HostCounters counters;
@@ -65,12 +68,14 @@ final class PacketRouter implements FragmentHandler
         final StoreChannel store,
         final EventSender events,
         final ServiceHost services,
+        final EngineLink engines,
         final LongPackets longPackets,
         final RegionProbes probes,
         final HostCounters counters)
     {
         this.probes = probes;
         this.services = services;
+        this.engines = engines;
         this.longPackets = longPackets;
         this.workers = workers;
         this.store = store;
@@ -147,6 +152,10 @@ final class PacketRouter implements FragmentHandler
         else if (FrameSchema.templateId(buffer, offset) == CallFaultedDecoder.TEMPLATE_ID)
         {
             services.on(new CallFaultedDecoder().wrapAndApplyHeader(buffer, offset, header));
+        }
+        else if (FrameSchema.templateId(buffer, offset) == EngineCallEndedDecoder.TEMPLATE_ID)
+        {
+            engines.on(new EngineCallEndedDecoder().wrapAndApplyHeader(buffer, offset, header));
         }
         else if (LongPackets.handles(FrameSchema.templateId(buffer, offset)))
         {

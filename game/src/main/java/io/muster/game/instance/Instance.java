@@ -16,9 +16,12 @@ import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
 import io.muster.game.crash.Crash;
+import io.muster.game.engine.EngineGame;
+import io.muster.game.engine.EngineType;
 import io.muster.game.guard.GameThread;
 import io.muster.game.guard.LeakWatch;
 import io.muster.game.guard.StepStopped;
+import io.muster.game.journal.Journal;
 import io.muster.game.journal.JournaledGame;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.progress.TickHistogram;
@@ -97,7 +100,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         this.host = host;
         type = prepared.setup().type();
         hasSnapshot = prepared.hasSnapshot();
-        game = host.journal().of(id, prepared);
+        game = (type instanceof EngineType ? Journal.off() : host.journal()).of(id, prepared);
         seats = new Seats(prepared.setup(), host);
         inputs = new PlayerInputs(id, type, seats, host);
         accounts = type.usesStore() ? new InstanceAccounts(id, prepared.setup(), host.store(), this) : null;
@@ -624,7 +627,8 @@ public final class Instance implements InstanceAccounts.JoinListener
         steps.onTicked();
         // The runner survives an error in a snapshot, but an endless snapshot would hold up the worker again and again.
         final StepStopped stop = !runner.isRunning() ? null : GameThread.stopOfStep() != null ?
-            GameThread.stopOfStep() : leaks.afterTick(prepared.game(), GameThread.allocatedBytes() - startBytes);
+            GameThread.stopOfStep() : leaks.afterTick(prepared.game(), type instanceof EngineType ? 0 :
+            GameThread.allocatedBytes() - startBytes);
         if (stop != null)
         {
             runner.abort(stop);
@@ -766,7 +770,10 @@ public final class Instance implements InstanceAccounts.JoinListener
     private void reportFailure(final CrashKind kind, final Throwable failure)
     {
         host.counters().gamesFailed.increment();
-        host.failures().onError(
-            new GameFailure(Crash.of(id, type.name(), runner.stage().tick(), kind, failure), inputs.failed, failure));
+        if (!(failure instanceof EngineGame.ServerFailure))
+        {
+            host.failures().onError(new GameFailure(
+                Crash.of(id, type.name(), runner.stage().tick(), kind, failure), inputs.failed, failure));
+        }
     }
 }

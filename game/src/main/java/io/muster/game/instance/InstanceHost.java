@@ -1,5 +1,6 @@
 package io.muster.game.instance;
 
+import io.muster.game.engine.EngineServers;
 import io.muster.game.guard.StepLimits;
 import io.muster.game.journal.Journal;
 import io.muster.game.output.BufferBudget;
@@ -22,6 +23,7 @@ public final class InstanceHost
     private final StoreClient store;
     private Ports ports;
     private RestoreChecks restoreChecks;
+    private EngineServers engines;
     private NodeCongestion congestion = NodeCongestion.NONE;
 
     /**
@@ -110,6 +112,17 @@ public final class InstanceHost
     public void checkRestores(final RestoreChecks checks)
     {
         restoreChecks = checks;
+    }
+
+    /** Lets the instances that this worker starts have engine servers. To be called before the worker runs. */
+    public void useEngines(final EngineServers newEngines)
+    {
+        engines = newEngines;
+    }
+
+    public EngineServers engines()
+    {
+        return engines;
     }
 
     /** Returns null except under {@code muster dev}. */

@@ -31,8 +31,8 @@ import io.muster.game.GameType;
 import io.muster.game.InstanceDescription;
 import io.muster.game.NewInstance;
 import io.muster.game.TransferTarget;
+import io.muster.game.engine.EngineType;
 import io.muster.game.journal.MessageConverter;
-import io.muster.game.runner.Editions;
 import io.muster.game.runner.GameRoom;
 import io.muster.game.runner.GameRunner;
 import org.agrona.DirectBuffer;
@@ -207,7 +207,7 @@ public final class MasterPublisher
     {
         instanceStarted.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
             .wantsStandby(wantsStandby ? BooleanType.TRUE : BooleanType.FALSE)
-            .edition((short)Editions.of(type.getClass())).graceSeconds(type.graceSeconds())
+            .edition((short)EngineType.editionOf(type)).graceSeconds(type.graceSeconds())
             .allowsFarStandby(type.allowsFarStandby() ? BooleanType.TRUE : BooleanType.FALSE);
         send(instanceStarted.encodedLength());
     }

@@ -1,6 +1,7 @@
 package io.muster.game.jar;
 
 import io.muster.game.GameType;
+import io.muster.game.engine.EngineType;
 import io.muster.game.guard.StepStopped;
 import io.muster.game.runner.ConfigFiles;
 import io.muster.game.runner.ContextLoaders;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 
 /** Loads a version of a jar. Its class loader reads a private copy, so that the file may be overwritten. */
 final class GameJarLoader
@@ -79,9 +81,9 @@ final class GameJarLoader
 
     static List<GameType> listedIn(final JarVersion loader)
     {
-        return ServiceLoader.load(GameType.class, loader).stream()
+        return Stream.concat(ServiceLoader.load(GameType.class, loader).stream()
             .filter((provider) -> provider.type().getClassLoader() == loader)
-            .map(ServiceLoader.Provider::get)
+            .map(ServiceLoader.Provider::get), EngineType.listedIn(loader.file(), loader.version(), loader).stream())
             .toList();
     }
 

@@ -3,6 +3,7 @@ package io.muster.game.jar;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.leaderboard.ScheduleSpellings;
 import io.muster.game.GameType;
+import io.muster.game.engine.EngineType;
 import io.muster.game.guard.StepChecks;
 import io.muster.game.runner.Editions;
 import io.muster.game.runner.ServiceSet;
@@ -94,7 +95,10 @@ public final class JarVersion extends URLClassLoader
     @Override
     protected Class<?> loadClass(final String name, final boolean resolves) throws ClassNotFoundException
     {
-        if (!hasEdition || ProvidedClasses.find(ProvidedClasses.fileOf(name)) != null)
+        // A jar of a release may bring Netty or Vert.x, which the game nodes of that release did not have.
+        final boolean isOwnLibrary = (name.startsWith("io.netty.") || name.startsWith("io.vertx.")) &&
+            classes.getJarEntry(ProvidedClasses.fileOf(name)) != null;
+        if (!hasEdition && !isOwnLibrary || ProvidedClasses.find(ProvidedClasses.fileOf(name)) != null)
         {
             return super.loadClass(name, resolves);
         }
@@ -165,13 +169,13 @@ public final class JarVersion extends URLClassLoader
     /** Returns the loader of a game type; null for one on the class path. */
     public static JarVersion of(final GameType type)
     {
-        return type.getClass().getClassLoader() instanceof JarVersion loader ? loader : null;
+        return EngineType.loaderOf(type) instanceof JarVersion loader ? loader : null;
     }
 
     /** Returns the name of the version that a game or a game type comes from; 0 for one on the class path. */
     public static long versionOf(final Object gameOrType)
     {
-        return gameOrType.getClass().getClassLoader() instanceof JarVersion loader ? loader.version : Keyword.NONE;
+        return EngineType.loaderOf(gameOrType) instanceof JarVersion loader ? loader.version : Keyword.NONE;
     }
 
     /** Returns the name of the version, as a keyword. */
@@ -229,7 +233,8 @@ public final class JarVersion extends URLClassLoader
     public static void preloadLibraries(final List<GameType> types)
     {
         types.stream().map(JarVersion::of).filter((jar) -> jar != null && jar.hasEdition).distinct().forEach((jar) ->
-            jar.preloadFrom(Stream.concat(types.stream().filter((type) -> of(type) == jar).map(Object::getClass),
+            jar.preloadFrom(Stream.concat(types.stream().filter((type) -> type.getClass().getClassLoader() == jar)
+            .map(Object::getClass),
             jar.services.with(Service.class).stream()).map((type) -> ProvidedClasses.fileOf(type.getName())).toList()));
     }
 

@@ -59,6 +59,12 @@ public final class LogWriter implements AutoCloseable
         add(game + " instance=" + instanceId, " tick=" + tick, isWarning, line);
     }
 
+    /** Queues a line of the output of an engine server. */
+    public static void addOfServer(final String server, final String line)
+    {
+        add(server, "", false, line);
+    }
+
     /** Returns the log of static initializers, and of threads that a game has started itself. */
     static GameLog outsideOfMethods()
     {

@@ -78,6 +78,14 @@ public final class HostLog implements HostListener
         crashes.add(Crash.of(callId, method.substring(0, method.indexOf('.')), 0, CrashKind.THREW, thrown));
     }
 
+    /** Prints and lists the crash of an engine server. Any thread may call it. */
+    public void onServerFailed(final Crash crash)
+    {
+        out.println("muster: " + ErrorCode.ENGINE_SERVER_FAILED.code() + " " + crash.exception() +
+            "; ./muster crashes has its last lines");
+        crashes.add(crash);
+    }
+
     @Override
     public void onWorkerStuck(final int worker, final long instanceId)
     {

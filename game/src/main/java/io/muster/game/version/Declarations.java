@@ -18,8 +18,8 @@ import io.muster.game.AttributeSchema;
 import io.muster.game.DocumentCollection;
 import io.muster.game.GameType;
 import io.muster.game.Leaderboard;
+import io.muster.game.engine.EngineType;
 import io.muster.game.journal.MessageConverter;
-import io.muster.game.runner.Editions;
 import io.muster.game.typed.TypedGameType;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
@@ -45,7 +45,8 @@ public final class Declarations
         return MessageLists.join(Stream.of(
             types.stream().map(Declarations::game),
             types.stream().filter((type) -> !new AttributeSchema(type).isEmpty()).map(Declarations::attributes),
-            types.stream().flatMap((type) -> type.collections().stream()).distinct().map(Declarations::collection),
+            types.stream().flatMap((type) -> EngineType.declaredBy(type).stream()).distinct()
+            .map(Declarations::collection),
             types.stream().flatMap((type) -> type.leaderboards().stream()).distinct()
                 .map((board) -> leaderboard(board, rewardsOf(board))),
             types.stream().flatMap((type) -> type.tradableAssets().stream()).distinct().map(Declarations::asset))
@@ -59,7 +60,7 @@ public final class Declarations
             .types(type instanceof TypedGameType<?, ?> typed ? typed.shape().hash() : 0)
             .putGameType(GameTypes.bytesOf(type.name()), 0).startTimeoutMs(type.startTimeoutMs())
             .seatsMin((short)type.seatsMin()).seatsMax((short)type.seatsMax())
-            .edition((short)Editions.of(type.getClass()));
+            .edition((short)EngineType.editionOf(type));
         return bytesOf(message.buffer(), message.limit());
     }
 

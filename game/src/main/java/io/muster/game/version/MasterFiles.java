@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -27,16 +28,23 @@ public final class MasterFiles implements VersionSource
 {
     private final VersionTransfer masters;
     private final Consumer<List<GameType>> check;
+    private final Function<List<GameType>, CompletableFuture<Void>> trial;
     private final Runnable onDone;
 
     /**
      * @param check  throws a CodedException if this node cannot run some games.
+     * @param trial  starts the engine servers among some games.
      * @param onDone wakes the game agent.
      */
-    public MasterFiles(final VersionTransfer masters, final Consumer<List<GameType>> check, final Runnable onDone)
+    public MasterFiles(
+        final VersionTransfer masters,
+        final Consumer<List<GameType>> check,
+        final Function<List<GameType>, CompletableFuture<Void>> trial,
+        final Runnable onDone)
     {
         this.masters = masters;
         this.check = check;
+        this.trial = trial;
         this.onDone = onDone;
     }
 
@@ -60,6 +68,19 @@ public final class MasterFiles implements VersionSource
                 version.release();
                 throw ex;
             }
+        });
+    }
+
+    @Override
+    public CompletableFuture<LoadedVersion> tryOut(final LoadedVersion version)
+    {
+        return trial.apply(version.types).thenApply((ready) -> version).whenComplete((same, failure) ->
+        {
+            if (failure != null)
+            {
+                version.release();
+            }
+            onDone.run();
         });
     }
 

@@ -11,6 +11,7 @@ import io.muster.codecs.VersionLoadedEncoder;
 import io.muster.codecs.VersionState;
 import io.muster.game.GameType;
 import io.muster.game.crash.CrashCommands;
+import io.muster.game.engine.EngineType;
 import io.muster.game.typed.TypedGameType;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.node.error.CodedException;
@@ -20,6 +21,7 @@ import org.agrona.ExpandableArrayBuffer;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -44,6 +46,8 @@ public final class VersionReports
 
     /** Later attempts wait so many times longer. */
     private static final int SLOWDOWN = 5;
+    private static final Set<VersionState> UPCOMING =
+        EnumSet.of(VersionState.STAGED, VersionState.TRIAL, VersionState.CURRENT);
 
     private final Map<Long, VersionState> listed = new LinkedHashMap<>();
     private final Set<Long> undescribed = new HashSet<>();
@@ -60,6 +64,7 @@ public final class VersionReports
     private final Consumer<CodedException> onFailure;
     private boolean hasVersions;
     private List<LoadedVersion> serving;
+    private List<GameType> upcoming = List.of();
     private boolean servesCurrent;
     private boolean isServingDue;
     private int ownChanges;
@@ -113,6 +118,12 @@ public final class VersionReports
     public List<LoadedVersion> serving()
     {
         return serving;
+    }
+
+    /** Returns the games that get new instances now or after a deployment. It is a new list after each change. */
+    public List<GameType> upcoming()
+    {
+        return upcoming;
     }
 
     /** True if {@link #serving} is the current version. */
@@ -229,7 +240,9 @@ public final class VersionReports
             {
                 return true;
             }
-            transfer.result = transfer.isLoad ? source.load(transfer.name) : source.publish(version);
+            transfer.result = !transfer.isLoad ? source.publish(version) :
+                listed.get(transfer.name) != VersionState.STAGED ? source.load(transfer.name) :
+                source.load(transfer.name).thenCompose(source::tryOut);
         }
         if (transfer.result == null || !transfer.result.isDone())
         {
@@ -346,6 +359,10 @@ public final class VersionReports
         final Long current = listed.keySet().stream().filter((it) -> listed.get(it) == VersionState.CURRENT).findFirst()
             .orElse(null);
         servesCurrent = current != null;
+        upcoming = library.all().stream()
+            .flatMap((it) -> it.types.stream().filter((type) -> UPCOMING.contains(listed.get(it.name)) ||
+            current == null && library.isOwn(it) && !(type instanceof EngineType engine && engine.needsDeployment())))
+            .filter((type) -> takesAllGames || library.isRegistered(type.name())).toList();
         serving = current == null ? library.own() : library.get(current) == null ? null : List.of(library.get(current));
     }
 

@@ -29,6 +29,12 @@ public interface VersionSource
      */
     CompletableFuture<LoadedVersion> load(long name);
 
+    /** Tries a loaded version before it is deployed. After a failure, which is as above, the version is freed. */
+    default CompletableFuture<LoadedVersion> tryOut(final LoadedVersion version)
+    {
+        return CompletableFuture.completedFuture(version);
+    }
+
     /** Stores the files of an own jar on the masters. The future has that version, or fails as above. */
     CompletableFuture<LoadedVersion> publish(LoadedVersion version);
 }

@@ -8,6 +8,7 @@ import io.muster.codecs.StartInstanceDecoder;
 import io.muster.game.GameParameters;
 import io.muster.game.GameRandom;
 import io.muster.game.Origin;
+import io.muster.game.engine.EngineGame;
 import io.muster.game.instance.Instance;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceRegistry;
@@ -117,6 +118,11 @@ final class InstanceStarter
     /** Starts an instance whose game has loaded. Returns false if the game has failed. */
     boolean start(final LoadingInstance loaded)
     {
+        if (loaded.game.game() instanceof EngineGame engine && engine.refusal() != RefusalCode.NONE)
+        {
+            notStarted(loaded.instanceId, engine.refusal());
+            return false;
+        }
         instances.startCall(loaded.instanceId);
         return start(loaded.instanceId, loaded.wheel, loaded.game);
     }
@@ -137,7 +143,11 @@ final class InstanceStarter
         final String name = setup.type().name();
         final PreparedGame game = new PreparedGame(
             setup, (isWarning, line) -> LogWriter.addOfInstance(name, instanceId, 0, isWarning, line));
-        if (!game.needsLoading())
+        if (game.game() instanceof EngineGame engine)
+        {
+            loading.await(instanceId, game, wheel, host.engines().allocate(engine, instanceId, setup));
+        }
+        else if (!game.needsLoading())
         {
             start(instanceId, wheel, game);
         }

@@ -1,5 +1,6 @@
 package io.muster.game.worker;
 
+import io.muster.game.engine.EngineType;
 import io.muster.game.instance.LoadTask;
 import io.muster.game.instance.TickWheel;
 import io.muster.game.runner.PreparedGame;
@@ -9,6 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
@@ -32,14 +34,14 @@ final class LoadingInstances
         final PreparedGame game;
         final TickWheel wheel;
         private final List<WaitingPlayer> players = new ArrayList<>();
-        private final LoadTask task;
+        private final Future<?> task;
 
-        LoadingInstance(final long instanceId, final PreparedGame game, final TickWheel wheel)
+        LoadingInstance(final long instanceId, final PreparedGame game, final TickWheel wheel, final Future<?> task)
         {
             this.instanceId = instanceId;
             this.game = game;
             this.wheel = wheel;
-            task = new LoadTask(instanceId, game::load);
+            this.task = task;
         }
 
         /** Stores the OfferSeat of a player until the instance has started. */
@@ -79,18 +81,24 @@ final class LoadingInstances
     /** Starts to load a game. Returns false if the loader rejects it. */
     boolean load(final long instanceId, final PreparedGame game, final TickWheel wheel)
     {
-        final LoadingInstance instance = new LoadingInstance(instanceId, game, wheel);
+        final LoadTask task = new LoadTask(instanceId, game::load);
         try
         {
-            loader.execute(instance.task);
+            loader.execute(task);
         }
         catch (final RejectedExecutionException ex)
         {
             return false;
         }
-        loading.add(instance);
-        wheel.reserved++;
+        await(instanceId, game, wheel, task);
         return true;
+    }
+
+    /** Keeps an instance until a task is done that needs no loader, such as the start of an engine server. */
+    void await(final long instanceId, final PreparedGame game, final TickWheel wheel, final Future<?> task)
+    {
+        loading.add(new LoadingInstance(instanceId, game, wheel, task));
+        wheel.reserved++;
     }
 
     /** Returns the instance, or null if it is not loading. */
@@ -127,6 +135,10 @@ final class LoadingInstances
         if (instance != null)
         {
             instance.task.cancel(true);
+            if (instance.wheel.type() instanceof EngineType)
+            {
+                instance.game.game().terminate();
+            }
             instance.wheel.reserved--;
             loading.remove(instance);
         }

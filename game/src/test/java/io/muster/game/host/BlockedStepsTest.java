@@ -2,6 +2,7 @@ package io.muster.game.host;
 
 import io.muster.codecs.Capability;
 import io.muster.game.dispatch.WorkerPool;
+import io.muster.game.engine.EngineServers;
 import io.muster.game.progress.WorkerProgress;
 import io.muster.game.version.VersionLibrary;
 import io.muster.game.version.VersionReports;
@@ -23,7 +24,8 @@ class BlockedStepsTest
     private final WorkerProgress worker = channel.progress();
     private final FakeMaster master = new FakeMaster();
     private final AgentCommands commands = new AgentCommands(List.of(), settings, new CrashSender(() -> null),
-        new VersionReports(new VersionLibrary(List.of()), VersionSource.NONE, true, (failure) -> {}));
+        new VersionReports(new VersionLibrary(List.of()), VersionSource.NONE, true, (failure) -> {}),
+        EngineServers.none());
     private final BlockedSteps steps =
         new BlockedSteps(new WorkerPool(List.of(channel)), commands, settings.limits.standbyTimeoutNs());
     private long nowNs;

@@ -459,6 +459,9 @@ public enum ErrorCode
     JOIN_DIRECTORY_FOREIGN(1453, ErrorCode.REQUEST, "the directory of a join belongs to another cluster or to a server",
         "name an empty directory with --data; the token is still valid"),
     JOIN_REFUSED(1454, ErrorCode.REFUSED, "the cluster cannot accept a joining machine; nothing was changed", ""),
+    ENGINE_SERVER_FAILED(1500, ErrorCode.SYSTEM, "the process of an engine server has crashed, hangs or did not start",
+        "its last lines often name the cause; the node starts another server"),
+
     VERSION_INVALID(1300, ErrorCode.REQUEST, "a file of the version is not valid; nothing was changed", ""),
     VERSION_TOO_LARGE(1301, ErrorCode.REQUEST, "the version or a part of it is beyond its limit; nothing was changed",
         "serve large media from a web server"),

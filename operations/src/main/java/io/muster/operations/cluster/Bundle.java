@@ -39,6 +39,7 @@ public final class Bundle
     /** The folder of all that is not code. */
     public static final String ROOT = "muster/";
     public static final String PAGE = ROOT + "page/";
+    public static final String BUILDS = ROOT + "builds/";
     public static final String CONFIG = ROOT + "config/";
     public static final String QUEUES = ROOT + "queues/";
     public static final String AREAS = ROOT + "areas/";
@@ -73,8 +74,8 @@ public final class Bundle
         {
             zip.stream().map(ZipEntry::getName).forEach(Bundle::requireInside);
             requireSize(zip.size(), Math.max(Files.size(file), zip.stream().mapToLong(ZipEntry::getSize).sum()));
-            page = PageIndex.of(file);
-            page.files().keySet().forEach(Bundle::requireInside);
+            page = PageIndex.ofAll(file);
+            page.files().keySet().forEach((path) -> requireInside(path.replaceFirst("^muster/\\w+/", "")));
             final boolean hasEdition = zip.getEntry(Editions.FILE) != null;
             final BiConsumer<String, byte[]> reader =
                 isStored ? this::defineStored : (path, bytes) -> define(path, bytes, hasEdition);
@@ -191,7 +192,7 @@ public final class Bundle
         return warnings;
     }
 
-    /** Returns the files of the page that lie outside the bundle. */
+    /** Returns the files of the page and of the builds that lie outside the bundle. */
     PageIndex page()
     {
         return page;

@@ -14,6 +14,8 @@ public enum ClusterCall
     SETTINGS("GET /v1/settings", null),
     PROCESSES("GET /v1/processes", null),
     GAMES("GET /v1/games", null),
+    ENGINE_SERVERS("GET /v1/engine-servers", null),
+    ENGINE_SERVER("GET /v1/engine-servers/{server}", null),
     SNAPSHOTS("GET /v1/snapshots", null),
     UPGRADE("GET /v1/upgrade", null),
     CHECK_UPGRADE("GET /v1/upgrade/{version}", null),

@@ -160,6 +160,8 @@ public final class DirectCluster implements Cluster
                 .put("name", node.name()).put("kind", node.kind().word()).put("id", node.nodeId())).toList());
             case GAMES ->
                 page(listed.get().gameTypes().stream().map((game) -> Cluster.arguments().put("name", game)).toList());
+            case ENGINE_SERVERS -> new EngineServerList(listed.get()).all();
+            case ENGINE_SERVER -> new EngineServerList(listed.get()).named(arguments.path("server").asText());
             case VERSIONS -> page(versions().list());
             case VERSION_CHANGES -> versions().changes(arguments);
             case SAVED_RECORDS -> Cluster.arguments().set("items",

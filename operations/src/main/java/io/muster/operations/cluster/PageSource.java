@@ -28,6 +28,7 @@ import java.util.zip.ZipFile;
 final class PageSource implements AutoCloseable
 {
     private final Map<PageContent, String> paths = new HashMap<>();
+    private final String entry;
     private final Path files;
     private final ZipFile jarOrNull;
 
@@ -35,16 +36,23 @@ final class PageSource implements AutoCloseable
     private PageContent opened;
     private int position;
 
-    PageSource(final PageIndex index, final Path files)
+    PageSource(final PageIndex index, final String entry, final Path files)
     {
+        this.entry = entry;
         index.files().forEach((path, content) -> paths.putIfAbsent(content, path));
         this.files = files;
         jarOrNull = Files.isRegularFile(files) ? ZipFiles.open(files) : null;
     }
 
+    String noun()
+    {
+        return PageIndex.nounOf(entry);
+    }
+
     String nameOf(final PageContent content)
     {
-        return jarOrNull == null ? files.resolve(paths.get(content)).toString() : Bundle.PAGE + paths.get(content);
+        return jarOrNull == null ? files.resolve(paths.get(content)).toString() :
+            PageIndex.folderOf(entry) + paths.get(content);
     }
 
     /** @throws CodedException VERSION_INCOMPLETE. */
@@ -79,12 +87,12 @@ final class PageSource implements AutoCloseable
         {
             return Files.newInputStream(files.resolve(paths.get(content)));
         }
-        final ZipEntry entry = jarOrNull.getEntry(nameOf(content));
-        if (entry == null)
+        final ZipEntry file = jarOrNull.getEntry(nameOf(content));
+        if (file == null)
         {
             throw new NoSuchFileException(nameOf(content));
         }
-        return jarOrNull.getInputStream(entry);
+        return jarOrNull.getInputStream(file);
     }
 
     /** Throws VERSION_INCOMPLETE if the file of a content has other bytes. */
@@ -105,7 +113,7 @@ final class PageSource implements AutoCloseable
     private CodedException changed(final PageContent content)
     {
         return ErrorCode.VERSION_INCOMPLETE.exception(nameOf(content) +
-            (jarOrNull == null ? " has changed during the deployment" : " differs from the jar's " + PageIndex.ENTRY));
+            (jarOrNull == null ? " has changed during the deployment" : " differs from the jar's " + entry));
     }
 
     @Override

@@ -74,8 +74,30 @@ public final class PageUpload
     public static Optional<String> send(
         final Function<List<PagePart>, int[]> masters, final Path bundle, final Path files, final ProgressLine progress)
     {
-        final PageIndex index = PageIndex.of(bundle);
-        try (PageSource source = new PageSource(index, files))
+        return send(masters, bundle, PageIndex.ENTRY, files, progress);
+    }
+
+    /** Does the same for the builds of engine servers. @param files the project, or the {@link PortableJar}. */
+    public static Optional<String> sendBuilds(
+        final Cluster cluster, final Path bundle, final Path files, final ProgressLine progress)
+    {
+        if (PageIndex.of(bundle, PageIndex.BUILDS_ENTRY).isEmpty())
+        {
+            return Optional.empty();
+        }
+        if (!isPossible(cluster))
+        {
+            throw ErrorCode.VERSION_REFUSED.exception("engine servers need feature level " +
+                Capability.ENGINE_SERVERS.level() + "; run ./muster upgrade finalize");
+        }
+        return send(cluster::store, bundle, PageIndex.BUILDS_ENTRY, files, progress);
+    }
+
+    private static Optional<String> send(final Function<List<PagePart>, int[]> masters, final Path bundle,
+        final String entry, final Path files, final ProgressLine progress)
+    {
+        final PageIndex index = PageIndex.of(bundle, entry);
+        try (PageSource source = new PageSource(index, entry, files))
         {
             return new PageUpload(index.contents(), source, masters, progress).run();
         }
@@ -89,7 +111,7 @@ public final class PageUpload
         {
             for (int requests = 1; lacking().findAny().isPresent(); requests++)
             {
-                progress.update(() -> "sending the page, " + (sentBytes >> 20) + " of " +
+                progress.update(() -> "sending " + source.noun() + ", " + (sentBytes >> 20) + " of " +
                     -(-sentBytes - lackingBytes() >> 20) + " MiB; files left: " + lacking().count());
                 send(lacking().limit(REQUEST_PARTS).toArray());
                 if (requests % REQUESTS_PER_QUERY == 0)
@@ -104,7 +126,8 @@ public final class PageUpload
         }
         final String size = sentBytes < 10 << 20 ? -(-sentBytes >> 10) + " KiB" : (sentBytes >> 20) + " MiB";
         return sent.isEmpty() ? Optional.empty() :
-            Optional.of("Sent " + sent.size() + " of the " + contents.size() + " files of the page, " + size + ".");
+            Optional.of("Sent " + sent.size() + " of the " + contents.size() + " files of " + source.noun() + ", " +
+            size + ".");
     }
 
     private IntStream lacking()

@@ -22,8 +22,8 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * The form in which a version with a large page goes to another cluster: its bundle, together with the files that the
- * bundle's index lists. A deployment separates the two again, so the version keeps its name.
+ * The form in which a version with a large page or with builds goes to another cluster: its bundle, together with the
+ * files that the bundle's indexes list. A deployment separates the two again, so the version keeps its name.
  */
 public final class PortableJar
 {
@@ -34,11 +34,11 @@ public final class PortableJar
     {
     }
 
-    /** True if a jar has both the index of a page and its files. @throws CodedException VERSION_INCOMPLETE. */
+    /** True if a jar has both an index and its files. @throws CodedException VERSION_INCOMPLETE. */
     public static boolean is(final Path jar)
     {
         final Set<String> paths = ZipFiles.checksums(jar).keySet();
-        return paths.contains(PageIndex.ENTRY) && paths.stream().anyMatch(PortableJar::isOfPage);
+        return paths.stream().anyMatch((path) -> isListed(path, paths));
     }
 
     /** True for the path of a page's file in a jar. */
@@ -47,14 +47,23 @@ public final class PortableJar
         return path.startsWith(Bundle.PAGE) && !path.equals(PageIndex.ENTRY);
     }
 
+    /** True for the path of a file that an index among the paths of its jar stands for. */
+    public static boolean isListed(final String path, final Set<String> paths)
+    {
+        return isOfPage(path) ? paths.contains(PageIndex.ENTRY) :
+            path.startsWith(Bundle.BUILDS) && !path.equals(PageIndex.BUILDS_ENTRY) &&
+            paths.contains(PageIndex.BUILDS_ENTRY);
+    }
+
     /** Writes a bundle with its page. The stream stays open, and after a failure its bytes are no whole jar. */
     public static void write(
         final Path bundle, final Function<PageContent, FileContent> contents, final OutputStream out) throws IOException
     {
         final ZipOutputStream jar = new ZipOutputStream(out);
+        final Set<String> paths = ZipFiles.checksums(bundle).keySet();
         try (ZipFile zip = ZipFiles.open(bundle))
         {
-            for (final ZipEntry entry : zip.stream().filter((it) -> !isOfPage(it.getName())).toList())
+            for (final ZipEntry entry : zip.stream().filter((it) -> !isListed(it.getName(), paths)).toList())
             {
                 jar.putNextEntry(ZipFiles.entryOf(entry.getName()));
                 ZipFiles.copy(zip, entry, jar);
@@ -63,9 +72,9 @@ public final class PortableJar
         jar.closeEntry();
         // Most of a large page is compressed already, and the players need the processor.
         jar.setLevel(Deflater.NO_COMPRESSION);
-        for (final Map.Entry<String, PageContent> file : PageIndex.of(bundle).files().entrySet())
+        for (final Map.Entry<String, PageContent> file : PageIndex.ofAll(bundle).files().entrySet())
         {
-            jar.putNextEntry(ZipFiles.entryOf(Bundle.PAGE + file.getKey()));
+            jar.putNextEntry(ZipFiles.entryOf(file.getKey()));
             contents.apply(file.getValue()).writeTo(jar);
         }
         jar.finish();
@@ -83,18 +92,21 @@ public final class PortableJar
             return cluster.upload(jar);
         }
         final boolean isOutside = PageUpload.isPossible(cluster);
+        final Set<String> all = ZipFiles.checksums(jar).keySet();
         return VersionFile.withScratch((bundle) ->
         {
             try (ZipFile zip = ZipFiles.open(jar))
             {
                 final Set<String> paths = zip.stream().map(ZipEntry::getName)
-                    .filter((path) -> isOutside ? !isOfPage(path) : !path.equals(PageIndex.ENTRY))
+                    .filter((path) -> isOutside ? !isListed(path, all) : !path.equals(PageIndex.ENTRY))
                     .collect(Collectors.toSet());
                 Bundle.requireSize(paths.size(), paths.stream().mapToLong((it) -> zip.getEntry(it).getSize()).sum());
                 ZipFiles.write(bundle, paths, (path) -> (out) -> ZipFiles.copy(zip, zip.getEntry(path), out));
             }
             final String version = cluster.upload(bundle);
-            PageUpload.send(cluster::store, bundle, jar, new ProgressLine(new PrintWriter(Writer.nullWriter())));
+            final ProgressLine silent = new ProgressLine(new PrintWriter(Writer.nullWriter()));
+            PageUpload.send(cluster::store, bundle, jar, silent);
+            PageUpload.sendBuilds(cluster, bundle, jar, silent);
             return version;
         });
     }

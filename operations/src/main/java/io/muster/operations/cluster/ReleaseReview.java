@@ -107,6 +107,11 @@ final class ReleaseReview
             throw ErrorCode.VERSION_REFUSED.exception("shared owners and purchases need feature level " +
                 Capability.SHARED_OWNERS.level() + "; run ./muster upgrade finalize");
         }
+        if (next.hasEngineServers() && level < Capability.ENGINE_SERVERS.level())
+        {
+            throw ErrorCode.VERSION_REFUSED.exception("engine servers need feature level " +
+                Capability.ENGINE_SERVERS.level() + "; run ./muster upgrade finalize");
+        }
         if (next.hasReadOnlyCollections() && level < Capability.READ_ONLY_COLLECTIONS.level())
         {
             throw ErrorCode.VERSION_REFUSED.exception("read-only collections need feature level " +

@@ -209,7 +209,7 @@ final class VersionChanges
     {
         if (level() < Capability.LARGE_PAGES.level())
         {
-            throw ErrorCode.VERSION_REFUSED.exception("a page outside its jar needs feature level " +
+            throw ErrorCode.VERSION_REFUSED.exception("a page or a build outside its jar needs feature level " +
                 Capability.LARGE_PAGES.level() + "; see ./muster upgrade finalize");
         }
         final Set<PageContent> lacking = Set.copyOf(new PageTransfer(cluster.versions()).lacking(page.contents()));
@@ -217,8 +217,11 @@ final class VersionChanges
         {
             if (lacking.contains(content))
             {
-                throw ErrorCode.VERSION_INCOMPLETE.exception("the masters lack " + lacking.size() +
-                    " of the files of the page, such as " + path + "; deploy a directory that has web/public");
+                throw ErrorCode.VERSION_INCOMPLETE.exception("the masters lack " + lacking.size() + " of the files " +
+                    (path.startsWith(Bundle.PAGE) ?
+                    "of the page, such as " + path.substring(Bundle.PAGE.length()) + "; deploy a directory that has " +
+                    "web/public" :
+                    "of the build, such as " + path.substring(Bundle.BUILDS.length()) + "; deploy the project"));
             }
         });
     }

@@ -90,13 +90,13 @@ public record VersionParts(List<String> games, Map<String, Long> files)
         });
     }
 
-    /** Returns the checksums of a bundle's files, with those of a page that lies outside the bundle. */
+    /** Returns the checksums of a bundle's files, with those of a page and of builds outside the bundle. */
     public static Map<String, Long> filesOf(final Path bundle)
     {
         final Map<String, Long> files = new HashMap<>(ZipFiles.checksums(bundle));
-        files.remove(PageIndex.ENTRY);
-        PageIndex.of(bundle).files().forEach((path, content) ->
-            files.put(Bundle.PAGE + path, HexFormat.fromHexDigitsToLong(content.hash(), 0, 2 * Long.BYTES)));
+        files.keySet().removeAll(List.of(PageIndex.ENTRY, PageIndex.BUILDS_ENTRY));
+        PageIndex.ofAll(bundle).files().forEach((path, content) ->
+            files.put(path, HexFormat.fromHexDigitsToLong(content.hash(), 0, 2 * Long.BYTES)));
         return files;
     }
 

@@ -69,7 +69,7 @@ public final class CrashReader
         {
             crash.put("replay", "./muster replay call " + instanceId + " " + quoted(capture));
         }
-        else if (!capture.isEmpty() && !crash.path("kind").asText().equals("not-loaded"))
+        else if (!capture.isEmpty() && !List.of("not-loaded", "engine").contains(crash.path("kind").asText()))
         {
             crash.put("replay", "./muster replay instance " + quoted(capture) + " --instance " + instanceId +
                 (jars.isEmpty() || hasVersions() ? "" : " --games " + quoted(jars)));

@@ -87,6 +87,7 @@ final class BundleClasses extends ClassLoader
                 shapes.configs.put(path.substring(path.indexOf('/') + 1), text(path, UTF_8));
                 continue;
             }
+            shapes.hasEngineServers |= path.startsWith("muster/engine-servers/");
             shapes.codeChecksum += TextHash.mix(TextHash.of(path) + entry.getCrc());
             if (path.endsWith(CLASS) && !path.startsWith("META-INF/") && !path.startsWith("muster/page/"))
             {

@@ -36,6 +36,7 @@ public final class VersionShapes
     boolean hasFormerNames;
     boolean hasReadOnlyCollections;
     boolean hasHooksOfLevelSeven;
+    boolean hasEngineServers;
 
     /** Describes a bundle of any release. @throws CodedException GAME_JAR_UNUSABLE. */
     public static VersionShapes of(final Path bundle)
@@ -63,6 +64,7 @@ public final class VersionShapes
             all.codeChecksum += jar.codeChecksum;
             all.hasFormerNames |= jar.hasFormerNames;
             all.hasReadOnlyCollections |= jar.hasReadOnlyCollections;
+            all.hasEngineServers |= jar.hasEngineServers;
             all.hasHooksOfLevelSeven |= jar.hasHooksOfLevelSeven;
             all.edition = Math.max(all.edition, jar.edition);
         }
@@ -90,6 +92,11 @@ public final class VersionShapes
     public boolean hasHooksOfLevelSeven()
     {
         return hasHooksOfLevelSeven;
+    }
+
+    public boolean hasEngineServers()
+    {
+        return hasEngineServers;
     }
 
     /** True if the version has typed documents or timers. */

@@ -185,7 +185,8 @@ public final class VersionCopies
         {
             try
             {
-                PageIndex.of(bundleOf(backup, version)).contents().forEach((it) -> contents.putIfAbsent(it.hash(), it));
+                PageIndex.ofAll(bundleOf(backup, version)).contents()
+                    .forEach((it) -> contents.putIfAbsent(it.hash(), it));
             }
             catch (final CodedException withoutBundle)
             {

@@ -12,10 +12,12 @@ import io.muster.node.settings.Settings;
 import io.muster.node.time.RunClock;
 import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.PageUpload;
 import io.muster.operations.cluster.VersionParts;
 import io.muster.operations.local.NodeSpec;
 import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
+import io.muster.operations.progress.ProgressLine;
 import io.muster.server.Server;
 import io.muster.server.ServerOptions;
 import io.muster.server.acme.AcmeSettings;
@@ -184,6 +186,7 @@ public final class DevServer implements Node
     private void makeCurrent(final Release release)
     {
         final Cluster cluster = server.direct();
+        PageUpload.sendBuilds(cluster, release.bundle, project.again().buildFiles(), new ProgressLine());
         VersionParts.reportDeletions(cluster, System.out::println, () -> release.deploy(cluster, "dev"));
     }
 

@@ -39,6 +39,7 @@ public final class FrontNode implements Node
         final Settings ofSession = given.part(Map.of(), defaults);
         session = new SessionNode(ofSession, threads, null);
         game = new GameNode(given.part(gameSettings(ofSession), defaults), threads);
+        game.offerPlayerHost(session.gatewaySettings().address(0, 0).playerHost());
     }
 
     public static void main(final String[] args)

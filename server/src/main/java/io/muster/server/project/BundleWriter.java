@@ -87,7 +87,7 @@ public final class BundleWriter implements AutoCloseable
         }
         for (final String path : pathsIn(Bundle.ROOT))
         {
-            if (StrayFiles.isStray(path) && !path.equals(PageIndex.ENTRY))
+            if (StrayFiles.isStray(path) && !path.equals(PageIndex.ENTRY) && !path.startsWith(Bundle.BUILDS))
             {
                 entries.remove(path);
                 project.skip(path + " of the jar", ProjectFiles.STRAY);
@@ -109,14 +109,14 @@ public final class BundleWriter implements AutoCloseable
         pathsIn(Bundle.PAGE).forEach(entries::remove);
         final Map<String, Path> files = project.page();
         final long bytes = files.values().stream().mapToLong((file) -> file.toFile().length()).sum();
-        PageIndex.requireSize(files.size(), bytes);
+        PageIndex.requireSize(PageIndex.ENTRY, files.size(), bytes);
         // A released project may take its jar to another cluster, so its page stays in the jar while it fits.
         final long roomBytes = entries.containsKey(Editions.FILE) ? SMALL_PAGE_BYTES_MAX :
             VersionFile.BYTES_MAX - entries.values().stream().mapToLong(Entry::bytes).sum();
         if (bytes > roomBytes && allowsOutside.getAsBoolean())
         {
             files.keySet().forEach(Bundle::requireInside);
-            entries.put(PageIndex.ENTRY, new Entry(0, hashes.indexOf(files, bytes)::writeTo));
+            entries.put(PageIndex.ENTRY, new Entry(0, hashes.indexOf(PageIndex.ENTRY, files, bytes)::writeTo));
             return;
         }
         if (bytes > VersionFile.BYTES_MAX)
@@ -126,6 +126,22 @@ public final class BundleWriter implements AutoCloseable
         }
         files.forEach((path, file) ->
             entries.put(Bundle.PAGE + path, new Entry(file.toFile().length(), (out) -> copy(file, out))));
+    }
+
+    /** Adds the index of the builds of a project's engine servers. A {@link PortableJar} keeps only its own index. */
+    void addBuilds(final ProjectFiles project, final PageHashes hashes) throws IOException
+    {
+        pathsIn(Bundle.BUILDS).stream().filter((path) -> PortableJar.isListed(path, entries.keySet()))
+            .forEach(entries::remove);
+        final Map<String, Path> files = new EngineBuilds(project).files();
+        final long bytes = files.values().stream().mapToLong((file) -> file.toFile().length()).sum();
+        PageIndex.requireSize(PageIndex.BUILDS_ENTRY, files.size(), bytes);
+        if (!files.isEmpty())
+        {
+            files.keySet().forEach(Bundle::requireInside);
+            entries.put(
+                PageIndex.BUILDS_ENTRY, new Entry(0, hashes.indexOf(PageIndex.BUILDS_ENTRY, files, bytes)::writeTo));
+        }
     }
 
     /** Separates the page of a {@link PortableJar} from its bundle, or else drops the index. */

@@ -30,13 +30,14 @@ record PageHashes(Path memo)
     private static final long SETTLE_MS = 2_000;
 
     /** @param bytes the length of all files. */
-    PageIndex indexOf(final Map<String, Path> files, final long bytes) throws IOException
+    PageIndex indexOf(final String entry, final Map<String, Path> files, final long bytes) throws IOException
     {
         final Map<String, String> known = recall();
         final Map<String, String> found = new TreeMap<>();
         final SortedMap<String, PageContent> index = new TreeMap<>();
         try (ReadProgress progress =
-            new ReadProgress(new ProgressLine(new PrintWriter(System.err)), "reading the page", bytes))
+            new ReadProgress(new ProgressLine(new PrintWriter(System.err)), "reading " + PageIndex.nounOf(entry),
+            bytes))
         {
             for (final Map.Entry<String, Path> it : files.entrySet())
             {

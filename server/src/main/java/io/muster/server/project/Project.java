@@ -1,5 +1,6 @@
 package io.muster.server.project;
 
+import io.muster.game.engine.EngineFile;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
@@ -80,7 +81,7 @@ public final class Project
             return new Project(root, List.of(), isPageOn, work);
         }
         final List<Path> jars = jarsAt(root);
-        if (jars.isEmpty() && !GradleBuild.isAt(root))
+        if (jars.isEmpty() && !GradleBuild.isAt(root) && !Files.isDirectory(root.resolve(EngineFile.FOLDER)))
         {
             throw ErrorCode.OPTION_INVALID.exception(given + " is no jar, and no directory with a pom.xml, a Gradle " +
                 "build or jars; `muster new` creates a project");
@@ -158,6 +159,12 @@ public final class Project
         return page().or(() -> builtJars.stream().filter(PortableJar::is).findFirst());
     }
 
+    /** Returns the directory or the downloaded jar that has the builds of the engine servers. */
+    public Path buildFiles()
+    {
+        return Files.isDirectory(root.resolve(EngineFile.FOLDER)) || hasSources() ? root : builtJars.get(0);
+    }
+
     /** Returns the value of {@code match.queueDir}, or empty for the queues of the samples. */
     public Optional<String> queues()
     {
@@ -175,7 +182,8 @@ public final class Project
     {
         final String code = !hasSources() ? ProjectBuild.fingerprint(jarsAt(root).stream(), List.of()) :
             isForGradle() ? new GradleBuild(root, work).fingerprint() : new ProjectBuild(root, work).fingerprint();
-        return code + ProjectBuild.fingerprint(Stream.of(), ProjectFiles.DATA.stream().map(root::resolve).toList());
+        return code + ProjectBuild.fingerprint(Stream.of(), ProjectFiles.DATA.stream().map(root::resolve).toList()) +
+            new EngineBuilds(new ProjectFiles(root, (warning) -> {})).fingerprint();
     }
 
     /**
@@ -230,12 +238,14 @@ public final class Project
                 isForGradle() ? new GradleBuild(root, work).run() : new ProjectBuild(root, work).run(files);
             try (BundleWriter writer = new BundleWriter(jar))
             {
+                final boolean mayRemember = hasSources() || bundle.startsWith(work);
                 writer.addData(files);
+                writer.addBuilds(files, new PageHashes(mayRemember ? work.resolve("build-hashes.txt") : null));
                 if (hasPage)
                 {
                     buildPage(jar, writer, sessionUrl);
                     writer.addPage(files, allowsPageOutside,
-                        new PageHashes(hasSources() || bundle.startsWith(work) ? work.resolve("hashes.txt") : null));
+                        new PageHashes(mayRemember ? work.resolve("hashes.txt") : null));
                 }
                 writer.keepPage(allowsPageOutside);
                 return writer.write(bundle);

@@ -93,6 +93,12 @@ final class ProjectBuild
             return jar;
         }
         Files.createDirectories(work);
+        if (!Files.exists(pom))
+        {
+            // A project may have only engine servers.
+            ZipFiles.write(jar, Map.of());
+            return jar;
+        }
         final ProjectPom model = new ProjectPom(pom);
         if (model.hasLibraries() && model.needsMaven())
         {

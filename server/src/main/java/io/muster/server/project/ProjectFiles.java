@@ -1,5 +1,6 @@
 package io.muster.server.project;
 
+import io.muster.game.engine.EngineFile;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.StrayFiles;
 
@@ -17,13 +18,14 @@ record ProjectFiles(Path root, Consumer<String> warnings)
 {
     static final String CONFIG = "config";
     /** The folders with JSON files. */
-    static final List<String> DATA = List.of("queues", "areas", CONFIG);
+    static final List<String> DATA = List.of("queues", "areas", CONFIG, EngineFile.FOLDER);
     static final String PAGE = "web/public";
     static final String STRAY = "it is hidden, a backup or a file of the system";
 
     private static final Map<String, String> MEANT = Map.of(
         "queues?(\\.json)?", "queues/", "areas?(\\.json)?", "areas/",
-        "configs?(\\.json)?", "config/", "muster\\.(conf.*|json|properties)", Project.SETTINGS, "public", PAGE);
+        "configs?(\\.json)?", "config/", "muster\\.(conf.*|json|properties)", Project.SETTINGS, "public", PAGE,
+        "engine[-_]?servers?(\\.json)?", EngineFile.FOLDER + "/");
 
     static boolean isJar(final Path file)
     {
@@ -125,7 +127,7 @@ record ProjectFiles(Path root, Consumer<String> warnings)
     }
 
     /** A link must not publish a file from elsewhere. */
-    private Path requireInside(final Path file, final String folder) throws IOException
+    Path requireInside(final Path file, final String folder) throws IOException
     {
         if (!file.toRealPath().startsWith(root.resolve(folder).toRealPath()))
         {

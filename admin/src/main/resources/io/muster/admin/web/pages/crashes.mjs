@@ -17,15 +17,17 @@ const CAUSES = {
     'not-loaded': 'failed to load',
     'not-started': 'failed to start',
     'stuck': 'did not return',
-    'fatal': 'ended its node'
+    'fatal': 'ended its node',
+    'engine': 'engine server failed'
 };
 
 export const view = ({ open }) => html`${head(title, 'The latest 100 instances and calls of services that failed.')}
-    ${withDetail(list(), open && detail(html`${isCall(open) ? 'Call' : 'Instance'} ${copyable(open)}`,
+    ${withDetail(list(), open && detail(html`${nounOf(open)} ${copyable(open)}`,
         forOperators(() => loaded(read('/v1/crashes/' + open, 3_000), describe))))}`;
 
 /** The ids of calls are above those of instances. */
 const isCall = id => Number(id) >= 2 ** 52;
+const nounOf = id => isCall(id) ? 'Call' : Number(id) >= 2 ** 51 ? 'Server' : 'Instance';
 
 const list = () => search({
     path: '/v1/crashes',
@@ -46,8 +48,11 @@ const list = () => search({
 
 const describe = crash => html`${facts([['Game', crash.game], ['Cause', CAUSES[crash.kind]],
         ['Node', nodeLink(crash.node)], crash.tick > 0 && ['Tick', number(crash.tick)], ['Time', when(crash.timeMs)]])}
-    <h3>Stack trace</h3><pre class="lines">${crash.stackTrace}</pre>
-    <h3>Replay</h3>${crash.replay ? replay(crash) : html`<p class="quiet">There is no journal:
+    <h3>${crash.kind === 'engine' ? 'Last output' : 'Stack trace'}</h3><pre class="lines">${crash.stackTrace}</pre>
+    ${crash.kind !== 'engine' && journal(crash)}`;
+
+const journal = crash => html`<h3>Replay</h3>
+    ${crash.replay ? replay(crash) : html`<p class="quiet">There is no journal:
         ${crash.kind === 'not-loaded' ? 'the game failed before its first call' : 'capture.dir is not set'}.</p>`}`;
 
 const replay = crash => isCall(crash.id) ? cli(crash.replay) : html`<p>${link(

@@ -1,0 +1,136 @@
+package io.muster.game.engine;
+
+import io.muster.node.error.ErrorCode;
+import io.muster.node.version.PageContent;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Puts builds on the disk of a game node, and fetches only the files that the node lacks. One thread at a time. */
+public final class BuildCache
+{
+    /** A smaller file is copied, so that a server which writes into its folder changes no other version. */
+    private static final int LINKED_BYTES_MIN = 4 << 20;
+
+    private final Path dir;
+    private final ContentSource masters;
+
+    /** The source of the files of builds. */
+    public interface ContentSource
+    {
+        /** @throws CodedException VERSION_NOT_STORED. */
+        void copy(PageContent content, OutputStream out) throws IOException;
+    }
+
+    public BuildCache(final Path dir, final ContentSource masters)
+    {
+        this.dir = dir.toAbsolutePath().normalize();
+        this.masters = masters;
+    }
+
+    Path homeOf(final String server)
+    {
+        return dir.resolve("homes").resolve(server);
+    }
+
+    /** Writes the folder of a build, and returns it. */
+    Path install(final EngineType type)
+    {
+        final Path folder = dir.resolve("builds").resolve(type.key());
+        try
+        {
+            delete(folder);
+            Files.createDirectories(folder);
+            for (final Map.Entry<String, PageContent> file : type.build.entrySet())
+            {
+                final Path target = folder.resolve(file.getKey()).normalize();
+                if (!target.startsWith(folder))
+                {
+                    throw new IOException(file.getKey() + " is outside the build");
+                }
+                Files.createDirectories(target.getParent());
+                place(fetched(file.getValue()), target);
+                // A build from Windows has no modes.
+                target.toFile().setExecutable(true);
+            }
+            return folder;
+        }
+        catch (final IOException | InvalidPathException ex)
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write the build to " + folder + ": " + ex, ex);
+        }
+    }
+
+    private static void place(final Path content, final Path target) throws IOException
+    {
+        try
+        {
+            if (Files.size(content) >= LINKED_BYTES_MIN)
+            {
+                Files.createLink(target, content);
+                return;
+            }
+        }
+        catch (final FileSystemException | UnsupportedOperationException withoutLinks)
+        {
+            // A copy does as well.
+        }
+        Files.copy(content, target);
+    }
+
+    /** A file is checked at each use, so it needs no sync. */
+    private Path fetched(final PageContent content) throws IOException
+    {
+        final Path file = Files.createDirectories(dir.resolve("contents")).resolve(content.hash());
+        if (!content.isIn(file))
+        {
+            Files.deleteIfExists(file);
+            try (OutputStream out = Files.newOutputStream(file))
+            {
+                masters.copy(content, out);
+            }
+        }
+        return file;
+    }
+
+    /** Deletes all that the given games do not need. */
+    void keepOnly(final List<EngineType> types)
+    {
+        deleteAllBut("builds", types.stream().map(EngineType::key).collect(Collectors.toSet()));
+        deleteAllBut("contents",
+            types.stream().flatMap((it) -> it.build.values().stream()).map(PageContent::hash)
+            .collect(Collectors.toSet()));
+    }
+
+    /** Deletes the homes that an earlier process has left. */
+    void deleteHomes()
+    {
+        deleteAllBut("homes", Set.of());
+    }
+
+    private void deleteAllBut(final String folder, final Set<String> names)
+    {
+        Stream.ofNullable(dir.resolve(folder).toFile().listFiles()).flatMap(Stream::of)
+            .filter((file) -> !names.contains(file.getName())).forEach((file) -> delete(file.toPath()));
+    }
+
+    /** Deletes as much of a tree as possible, and follows no link. */
+    static void delete(final Path tree)
+    {
+        if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS))
+        {
+            Stream.ofNullable(tree.toFile().listFiles()).flatMap(Stream::of).forEach((file) -> delete(file.toPath()));
+        }
+        tree.toFile().delete();
+    }
+}
