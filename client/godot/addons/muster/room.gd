@@ -109,6 +109,27 @@ func predict(value: Variant, steps: Dictionary) -> Variant:
 	return guess
 
 
+## Gives the engine server of this room as host, port, ports, and the pass to show there; or NOT_SEATED.
+func engine_server() -> MusterResult:
+	var _kept := self
+	var arrival := _Session.Promise.new(_session.loop)
+	var check := func() -> void:
+		if _seat.closing:
+			arrival.reject(MusterError.new("NOT_SEATED", _seat.closing.text))
+		elif raw_states.has(0):
+			arrival.resolve(raw_states[0].get_string_from_utf8())
+	_seat.received.connect(check)
+	_seat.closed.connect(check)
+	check.call()
+	var result := (await arrival.wait())._parsed()
+	for it: Signal in [_seat.received, _seat.closed]:
+		if it.is_connected(check):
+			it.disconnect(check)
+	if result.value is Dictionary and result.value.has("ports"):
+		result.value.merge({port = int(result.value.port), ports = PackedInt32Array(result.value.ports)}, true)
+	return result
+
+
 ## Gives up the seat. The game gets all earlier inputs first, and the listeners all events.
 func leave() -> MusterResult:
 	# A waiting function ends with its object, which the game may drop meanwhile.
