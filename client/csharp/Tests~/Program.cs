@@ -13,6 +13,7 @@ namespace Muster.Driver
     /// address of a session node, and for TLS a file with the node's certificate. With --api it prints the SDK's API.
     /// With --storage and the folder of the releases it checks their stored logins. With --conversations it is
     /// the driver for client/conversations. With --unity before the address, a stand-in for Unity polls the clients.
+    /// With --engine and a file it is an <see cref="EngineProbe"/>.
     /// </summary>
     internal static class Program
     {
@@ -38,6 +39,11 @@ namespace Muster.Driver
                 return;
             }
 #endif
+            if (arguments[0] == "--engine")
+            {
+                EngineProbe.ServeAsync(arguments[1]).Wait();
+                return;
+            }
             if (arguments[0] == "--unity")
             {
                 UnityDriver.Run(arguments[1]);

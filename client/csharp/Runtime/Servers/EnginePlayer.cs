@@ -28,7 +28,7 @@ namespace Muster
         public bool HasLeft => TextOf("state") == "left";
 
         public IReadOnlyDictionary<string, long> Balances =>
-            Json.AsMap(Json.Member(Tree, "balances"), it => it, it => (long)it!);
+            Json.AsMap(Json.Member(Tree, "balances"), it => (string)it!, it => (long)it!);
 
         /// <summary>The tree of a document by its collection and name, or null.</summary>
         public object? this[string collection, string name] =>

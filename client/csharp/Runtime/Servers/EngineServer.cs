@@ -1,6 +1,5 @@
 using System;
 using System.Collections.Generic;
-using System.Globalization;
 using System.IO;
 using System.Linq;
 using System.Net.Http;
@@ -81,11 +80,15 @@ namespace Muster
 
         /// <summary>Reports the result by the ids of the players. Rank 1 is best. The first result counts.</summary>
         public Task ReportPlayersAsync(IReadOnlyDictionary<string, int> ranks) =>
-            PostAsync("/muster/result", ("players", ranks.ToDictionary(it => it.Key, it => (object?)(long)it.Value)));
+            PostAsync("/muster/result", ("players", Json.OfMap(ranks, it => it)));
 
-        /// <summary>Reports the result by the numbers of the teams.</summary>
-        public Task ReportTeamsAsync(IReadOnlyDictionary<int, int> ranks) => PostAsync("/muster/result", ("teams",
-            ranks.ToDictionary(it => it.Key.ToString(CultureInfo.InvariantCulture), it => (object?)(long)it.Value)));
+        /// <summary>
+        /// Reports the result by the numbers of the teams. A player that has quit loses, unless it has its own rank.
+        /// </summary>
+        public Task ReportTeamsAsync(
+            IReadOnlyDictionary<int, int> ranks, IReadOnlyDictionary<string, int>? playerRanks = null) =>
+            PostAsync("/muster/result", ("teams", Json.OfMap(ranks, it => it)),
+                ("players", Json.OfMap(playerRanks, it => it)));
 
         /// <summary>
         /// Calls a method of a service, for the account of a player or without one, and returns the tree of its result.
@@ -139,16 +142,29 @@ namespace Muster
             bool Begins(string flag) =>
                 Json.Member(Instance, flag) is true && (isNew || Json.Member(before, flag) is false);
 
-            (isNew && Instance != null ? Allocated : null)?.Invoke();
+            Call(() => (isNew && Instance != null ? Allocated : null).Raise());
             foreach (EnginePlayer player in Players)
             {
                 if (!hadLeft.TryGetValue(player.Id, out bool known) || known != player.HasLeft)
                 {
-                    (player.HasLeft ? PlayerLeft : PlayerSeated)?.Invoke(player);
+                    Call(() => (player.HasLeft ? PlayerLeft : PlayerSeated).Raise(player));
                 }
             }
-            (Begins("isNodeStopping") ? NodeStopping : null)?.Invoke();
-            (Begins("isOver") ? Ended : null)?.Invoke();
+            Call(() => (Begins("isNodeStopping") ? NodeStopping : null).Raise());
+            Call(() => (Begins("isOver") ? Ended : null).Raise());
+        }
+
+        /// <summary>The exception of a handler goes to the server's output, and later events still arrive.</summary>
+        private static void Call(Action handlers)
+        {
+            try
+            {
+                handlers();
+            }
+            catch (Exception failure)
+            {
+                Console.Error.WriteLine(failure);
+            }
         }
 
         private static RefusalCode CodeOf(object? refusal) =>

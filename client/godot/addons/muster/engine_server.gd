@@ -78,12 +78,12 @@ func report_players(ranks: Dictionary) -> Reply:
 	return await _post("/muster/result", {players = ranks})
 
 
-## Reports the result by the numbers of the teams.
-func report_teams(ranks: Dictionary) -> Reply:
+## Reports the result by the numbers of the teams. A player that has quit loses, unless it has a rank of its own.
+func report_teams(ranks: Dictionary, player_ranks := {}) -> Reply:
 	var teams := {}
 	for team: Variant in ranks:
 		teams[int(team)] = ranks[team]
-	return await _post("/muster/result", {teams = teams})
+	return await _post("/muster/result", {teams = teams, players = player_ranks})
 
 
 ## Calls a method of a service, for the account of a player or without one, and gives its result. All calls of a method

@@ -76,8 +76,8 @@ record ClusterAlert(String name, String target, boolean isCritical, String text,
             .map((crash) -> crash.path("game").asText()).distinct()
             .forEach((game) -> alerts.add(new ClusterAlert(AlertKind.GAME_CRASHED, "", false,
                 "The game " + game + " has crashed",
-                "The page Crashes and ./muster crashes have the stack trace, and the command that replays the crash." +
-                " This alert ends 15 minutes after the last crash.")));
+                "The page Crashes and ./muster crashes have the stack trace, and the command that replays the crash;" +
+                " or the last lines of an engine server. This alert ends 15 minutes after the last crash.")));
         alerts.sort(Comparator.comparing((alert) -> !alert.isCritical));
         return alerts;
     }

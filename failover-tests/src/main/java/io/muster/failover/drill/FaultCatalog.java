@@ -20,6 +20,7 @@ import io.muster.failover.fault.edge.SlowLookups;
 import io.muster.failover.fault.edge.SmallPackets;
 import io.muster.failover.fault.edge.SmallSharedMemory;
 import io.muster.failover.fault.edge.SuspendedMachine;
+import io.muster.failover.fault.engine.EngineKills;
 import io.muster.failover.fault.game.KillFrontNode;
 import io.muster.failover.fault.game.KillsDuringTransfers;
 import io.muster.failover.fault.game.LoseGameNode;
@@ -129,6 +130,7 @@ final class FaultCatalog
         new SinkOutage(),
         new ServiceKills(),
         new MarketKills(),
+        new EngineKills(),
         new DungeonRounds(),
         new RegionCut(),
         RollNodes.uninterrupted(),

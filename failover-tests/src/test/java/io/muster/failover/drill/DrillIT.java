@@ -67,6 +67,12 @@ class DrillIT
     }
 
     @Test
+    void shouldCountEachResultOnceWhileEngineServersAndTheirNodeAreKilled() throws Exception
+    {
+        assertNothingIsLost(runWithin(2 * END_S, "engine-kills", "--fault", "engine-kills"));
+    }
+
+    @Test
     void shouldKeepPartiesTogetherAndSaveLootOnceInTheDungeon() throws Exception
     {
         assertNothingIsLost(drill("dungeon"));

@@ -103,7 +103,7 @@ public final class TestPlayer implements PlayerListener
     }
 
     /** Returns the latest state of a key as text, or an empty text. */
-    String state(final int key)
+    public String state(final int key)
     {
         return states.getOrDefault(key, "");
     }

@@ -45,6 +45,8 @@ class GodotScenariosIT
         final Path jar = TavernJar.writeTo(folder);
         final GodotProject godot = GodotProject.prepare(folder, jar);
         final Set<String> uncalled = godot.traceCalls();
+        // EngineSdksIT and GodotServerIT call these.
+        uncalled.removeIf((method) -> method.contains("engine_server"));
         operator.up(ports, SdkScenariosIT.SETTINGS, jar, TavernJar.writeSquareTo(folder));
         driver = godot.driver("scenario_driver", Sdks.webSocketUrl(operator.cluster()));
 

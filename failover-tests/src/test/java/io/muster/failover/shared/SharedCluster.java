@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -42,9 +43,11 @@ final class SharedCluster implements AutoCloseable
     {
         operator = new Operator(Files.createTempDirectory("muster-shared-"));
         puppetJar = PuppetJar.writeTo(operator.folder());
+        final String enginePorts = "game.enginePorts=" + ports.port(100) + "-" + ports.port(PortBlock.SIZE - 1);
         try
         {
-            operator.up(ports, SETTINGS, puppetJar, TavernJar.writeTo(operator.folder()),
+            operator.up(ports, Stream.concat(SETTINGS.stream(), Stream.of(enginePorts)).toList(), puppetJar,
+                TavernJar.writeTo(operator.folder()),
                 TavernJar.writeSquareTo(operator.folder()));
         }
         catch (final RuntimeException ex)

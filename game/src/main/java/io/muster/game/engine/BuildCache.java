@@ -13,14 +13,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /** Puts builds on the disk of a game node, and fetches only the files that the node lacks. One thread at a time. */
 public final class BuildCache
 {
     /** A smaller file is copied, so that a server which writes into its folder changes no other version. */
     private static final int LINKED_BYTES_MIN = 4 << 20;
+    /** Linux cannot run a script as Git or an editor on Windows has saved it: with a BOM or with CRLF. */
+    private static final Pattern WINDOWS_SCRIPT = Pattern.compile("\u00ef\u00bb\u00bf#!|#![^\n]*\r\n");
+    private static final int SCRIPT_BYTES_MAX = 256 << 10;
 
     private final Path dir;
     private final ContentSource masters;
@@ -84,6 +90,12 @@ public final class BuildCache
         catch (final FileSystemException | UnsupportedOperationException withoutLinks)
         {
             // A copy does as well.
+        }
+        final String bytes = Files.size(content) < SCRIPT_BYTES_MAX ? Files.readString(content, ISO_8859_1) : "";
+        if (WINDOWS_SCRIPT.matcher(bytes).lookingAt() && !bytes.contains("\0"))
+        {
+            Files.writeString(target, bytes.substring(bytes.indexOf("#!")).replace("\r\n", "\n"), ISO_8859_1);
+            return;
         }
         Files.copy(content, target);
     }

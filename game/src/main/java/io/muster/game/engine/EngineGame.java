@@ -31,8 +31,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /** Stands for an engine server on a worker: gives each player the address and a pass, and acts for the server. */
 public final class EngineGame implements Game
 {
-    /** An instance ends with its last seat, and many servers report their last leaver just before their result. */
-    private static final int LAST_SEAT_SECONDS = 3;
+    /** The last players often leave just before their server reports. The master waits three seconds for an end. */
+    private static final int RESULT_WAIT_MS = 2_500;
 
     final EngineType type;
     final Roster roster = new Roster();
@@ -42,6 +42,7 @@ public final class EngineGame implements Game
     long instanceId;
     GameSetup setup;
     Runnable onChange = () -> {};
+    Supplier<CompletableFuture<Void>> confirmer = () -> CompletableFuture.completedFuture(null);
     /** Set before the allocation completes. */
     ObjectNode address;
     volatile boolean isOver;
@@ -50,7 +51,7 @@ public final class EngineGame implements Game
 
     private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
     private Stage stage;
-    private Runnable lastRelease;
+    private volatile CompletableFuture<Void> committed = CompletableFuture.completedFuture(null);
     private volatile boolean isEndDue;
     private volatile String failure;
 
@@ -145,10 +146,20 @@ public final class EngineGame implements Game
         onChange.run();
     }
 
+    /** Handles the loss of the last player. Returns true if the game ends itself a little later. */
+    public boolean awaitResult()
+    {
+        if (!hasResult)
+        {
+            stage.setTimer(0, RESULT_WAIT_MS * type.ticksPerSecond() / 1_000);
+        }
+        return !hasResult;
+    }
+
     @Override
     public void timer(final int timer)
     {
-        lastRelease.run();
+        end(null);
     }
 
     @Override
@@ -203,39 +214,17 @@ public final class EngineGame implements Game
     {
         return act(() ->
         {
-            final Runnable release = () ->
-            {
-                final Player seated = stage.player(leaver.seat());
-                if (seated != null && seated.userId() == leaver.player().userId() &&
-                    roster.seated().stream().noneMatch((it) -> it.seat() == leaver.seat()))
-                {
-                    stage.releaseSeat(leaver.seat(), text);
-                }
-            };
             // A player that has joined again meanwhile has another pass.
             if (!isOver && roster.seated().stream().anyMatch((it) -> it.pass().equals(leaver.pass())))
             {
                 setState(leaver.player(), SeatState.LEFT);
-                releaseInTime(release);
+                stage.releaseSeat(leaver.seat(), text);
             }
             return JSON.createObjectNode();
         });
     }
 
-    private void releaseInTime(final Runnable release)
-    {
-        if (hasResult || !roster.seated().isEmpty() || stage.ticksUntil(0) > 0)
-        {
-            release.run();
-        }
-        else
-        {
-            lastRelease = release;
-            stage.setTimer(0, LAST_SEAT_SECONDS * type.ticksPerSecond());
-        }
-    }
-
-    /** Reports the first result. Thread-safe. */
+    /** Reports the first result. The future waits until the master has that result. Thread-safe. */
     CompletableFuture<ObjectNode> result(final Map<Player, Integer> ranks)
     {
         return act(() ->
@@ -244,10 +233,11 @@ public final class EngineGame implements Game
             if (!isRepeat)
             {
                 running().result(ranks);
+                committed = confirmer.get();
                 hasResult = true;
             }
             return JSON.createObjectNode().put("isRepeat", isRepeat);
-        });
+        }).thenCompose((reply) -> committed.thenApply((done) -> reply));
     }
 
     /** Thread-safe. */

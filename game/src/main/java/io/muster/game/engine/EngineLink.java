@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import static io.muster.node.text.PlainJson.JSON;
@@ -44,6 +45,7 @@ public final class EngineLink
     private final Queue<PendingCall> added = new ConcurrentLinkedQueue<>();
     /** The call that is due next comes first. */
     private final Map<Long, PendingCall> pending = new LinkedHashMap<>();
+    private final Queue<CompletableFuture<Void>> confirmations = new ConcurrentLinkedQueue<>();
     private final AtomicInteger openCalls = new AtomicInteger();
     private final Map<GameVersion, ServerSupply> reported = new HashMap<>();
     private final SlotTable worldNodes = new SlotTable();
@@ -52,10 +54,10 @@ public final class EngineLink
 
     private volatile Map<GameVersion, ServerSupply> supplies = Map.of();
     private Map<GameVersion, ServerSupply> handled = supplies;
+    private volatile int linksLost;
     private boolean isKnownToMaster;
     private long dueNs;
-    /** The time keeps the ids apart from those of an earlier process. */
-    private long requestId = System.currentTimeMillis() << 16;
+    private long requestId;
 
     record GameVersion(String game, long version)
     {
@@ -95,6 +97,7 @@ public final class EngineLink
     public void linkDown()
     {
         isKnownToMaster = false;
+        linksLost++;
         reported.clear();
         handled = Map.of();
     }
@@ -128,8 +131,36 @@ public final class EngineLink
         return true;
     }
 
-    /** Thread-safe. @param accountId or 0. @throws SdkRefusal RATE_LIMITED. */
-    CompletableFuture<ObjectNode> call(
+    /**
+     * Returns the source of futures for an instance. Each completes when the master has the commands that the workers
+     * have written so far, or fails if the master has removed this node meanwhile. Thread-safe.
+     */
+    Supplier<CompletableFuture<Void>> newConfirmer()
+    {
+        final int lostBefore = linksLost;
+        return () ->
+        {
+            final CompletableFuture<Void> applied = new CompletableFuture<>();
+            confirmations.add(applied);
+            wake.run();
+            return applied.thenRun(() ->
+            {
+                if (linksLost != lostBefore)
+                {
+                    throw new SdkRefusal(RefusalCode.INSTANCE_ENDED, "the master has given up this node");
+                }
+            });
+        };
+    }
+
+    /** Removes a future of {@link #newConfirmer} that the game agent must complete, or returns null. */
+    public CompletableFuture<Void> nextConfirmation()
+    {
+        return confirmations.poll();
+    }
+
+    /** Calls a method of a service. Thread-safe. @param accountId or 0. @throws SdkRefusal RATE_LIMITED. */
+    public CompletableFuture<ObjectNode> call(
         final long accountId, final long keyHash, final String method, final String arguments)
     {
         if (openCalls.get() >= CALLS_MAX)
@@ -163,6 +194,8 @@ public final class EngineLink
         for (PendingCall call = added.poll(); call != null; call = added.poll(), sent++)
         {
             dueNs = pending.isEmpty() ? nowNs + SlotTable.REPEAT_NS : dueNs;
+            // The time keeps the ids apart from those of an earlier process.
+            requestId = requestId == 0 ? nowNs : requestId;
             send(++requestId, call, nowNs, toWorld);
         }
         while (!pending.isEmpty() && nowNs - dueNs >= 0)

@@ -16,6 +16,8 @@ final class EngineServer
     static final long END_NS = TimeUnit.SECONDS.toNanos(10);
     /** The time between Shutdown and SIGTERM, in which the reply arrives. */
     static final long REPLY_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A Ready so soon after the allocation is a repeat that has crossed the allocation. */
+    private static final long CROSSING_NS = TimeUnit.SECONDS.toNanos(2);
     /** The labels of a server, and its annotations. A further key is refused. */
     private static final int KEYS_MAX = 64;
     private static final int VALUE_CHARS_MAX = 4_096;
@@ -41,6 +43,8 @@ final class EngineServer
     boolean hasHadInstance;
     /** True if the node has decided to stop this server. */
     boolean isRetired;
+    /** True if the server only tries a version, on ports that players cannot reach. */
+    boolean isProbe;
 
     private long pingNs;
     private long reservedNs;
@@ -63,6 +67,10 @@ final class EngineServer
     /** After an allocation this ends the instance, and the server waits for the next. */
     void ready(final long nowNs)
     {
+        if (game != null && nowNs - sinceNs < CROSSING_NS && !game.isOver && !game.hasResult)
+        {
+            return;
+        }
         if (game != null && !state.isEnding())
         {
             game.end(null);

@@ -30,7 +30,7 @@ public final class EngineServers implements AutoCloseable
     /** A deployment waits so long for the first server of a game, and then goes on without it. */
     private static final long TRIAL_S = 90;
     /** At the stop of the node: the time after SIGTERM, and then the time for the last calls. */
-    private static final long CLOSE_MS = 2_000;
+    private static final long CLOSE_MS = 3_000;
     private static final long REPLY_S = 4;
 
     public final EngineLink link;
@@ -60,7 +60,8 @@ public final class EngineServers implements AutoCloseable
         link = new EngineLink(nodeId, wake);
         runner = new ProcessRunner(settings.host(), builds, link, crashes, this::execute);
         supervisor =
-            new Supervisor(settings.host(), nodeId, new PortRange(settings.ports(), PortRange::canBind), runner,
+            new Supervisor(settings.host(), nodeId, new PortRange(settings.ports(), PortRange::claimOnThisMachine),
+            runner,
             warnings);
     }
 
@@ -102,6 +103,7 @@ public final class EngineServers implements AutoCloseable
     {
         game.instanceId = instanceId;
         game.setup = setup;
+        game.confirmer = link.newConfirmer();
         game.onChange = () -> execute(
             () -> supervisor.servers().filter((it) -> it.game == game).forEach((server) -> server.revision++));
         execute(() -> supervisor.poolOf(game.type, RunClock.INSTANCE.nanoTime()).waiting.add(game));
@@ -171,7 +173,7 @@ public final class EngineServers implements AutoCloseable
         return rows == null ? PageReply.of(503, "no result in time\n") : PageReply.of(200, "application/json", rows);
     }
 
-    /** Ends all servers. The game agent must still run, since it carries their last calls. */
+    /** Ends all servers. The node must still run, since servers may report and call after SIGTERM. */
     @Override
     public void close()
     {
@@ -182,7 +184,7 @@ public final class EngineServers implements AutoCloseable
                 isClosing = true;
                 return runner.terminateAll();
             }, thread).completeOnTimeout(List.of(), CLOSE_MS, TimeUnit.MILLISECONDS).join();
-            Await.within(CLOSE_MS, () -> ending.stream().noneMatch(ServerProcess::isAlive));
+            Await.within(CLOSE_MS, () -> ending.stream().allMatch((it) -> it.output.hasEnded()));
             thread.execute(runner::close);
         }
         thread.shutdown();

@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,7 @@ final class ProcessRunner implements ServerRunner
     /** Ended servers whose output operators can still read. A further server replaces the oldest. */
     private static final int ENDED_MAX = 32;
     private static final int SHOWN_LINES_MAX = 200;
+    private static final Pattern MISTAKE = Pattern.compile("(?i)error|exception|fatal");
     private static final long MEMORY_NS = TimeUnit.SECONDS.toNanos(2);
     /** The wait for the last output of a process that has ended. A child outside its group may hold the pipe. */
     private static final long OUTPUT_NS = TimeUnit.SECONDS.toNanos(1);
@@ -60,6 +62,7 @@ final class ProcessRunner implements ServerRunner
         ServerProcess process;
         boolean isTerminated;
         boolean isKilled;
+        boolean isMeasured;
         long killedNs;
 
         List<String> lines(final int linesMax)
@@ -134,7 +137,10 @@ final class ProcessRunner implements ServerRunner
     public boolean poll(final EngineServer server, final long nowNs)
     {
         final ServerRun run = runs.get(server);
-        measure(nowNs);
+        // A server that is too large from its start must not pass its trial.
+        measure(nowNs, server.hasBeenReady && !run.isMeasured);
+        run.isMeasured = server.hasBeenReady;
+        server.poll(nowNs);
         if (run.process != null && !hasEnded(server, run, nowNs))
         {
             run.sdk.publish(server.revision, () -> ServerViews.gameServer(server, host));
@@ -159,7 +165,9 @@ final class ProcessRunner implements ServerRunner
             server.onExit(run.process.exitStatus(), nowNs);
         }
         final long endingNs = server.state.isEnding() ? nowNs - server.sinceNs : -1;
-        if (!run.isKilled && (!isAlive || server.state == ServerState.UNHEALTHY || endingNs >= EngineServer.END_NS))
+        // After SIGTERM a script is gone at once, but the server behind it still needs its time.
+        final boolean isGone = !isAlive && (!run.isTerminated || run.process.output.hasEnded());
+        if (!run.isKilled && (isGone || server.state == ServerState.UNHEALTHY || endingNs >= EngineServer.END_NS))
         {
             run.process.kill();
             run.isKilled = true;
@@ -170,12 +178,12 @@ final class ProcessRunner implements ServerRunner
             run.process.terminate();
             run.isTerminated = true;
         }
-        return !isAlive && (run.process.output.hasEnded() || nowNs - run.killedNs >= OUTPUT_NS);
+        return !isAlive && run.isKilled && (run.process.output.hasEnded() || nowNs - run.killedNs >= OUTPUT_NS);
     }
 
-    private void measure(final long nowNs)
+    private void measure(final long nowNs, final boolean isDue)
     {
-        if (nowNs - measuredNs >= MEMORY_NS)
+        if (isDue || nowNs - measuredNs >= MEMORY_NS)
         {
             measuredNs = nowNs;
             final Map<Long, Long> bytes = ServerProcess.residentBytes(
@@ -199,9 +207,11 @@ final class ProcessRunner implements ServerRunner
     }
 
     @Override
-    public String lastLineOf(final EngineServer server)
+    public String causeOf(final EngineServer server)
     {
-        return runs.get(server).lines(1).stream().map((line) -> ": " + line).findFirst().orElse("");
+        final List<String> lines = runs.get(server).lines(CrashLimits.LINES_MAX);
+        return lines.stream().filter(MISTAKE.asPredicate()).findFirst()
+            .or(() -> lines.stream().reduce((earlier, later) -> later)).map((line) -> ": " + line).orElse("");
     }
 
     /** Lists the servers that have not ended; or one server with its output, also after its end. */
@@ -225,6 +235,7 @@ final class ProcessRunner implements ServerRunner
     {
         final List<ServerProcess> all = running().map((it) -> runs.get(it).process).toList();
         all.forEach(ServerProcess::terminate);
+        running().forEach((it) -> runs.get(it).isTerminated = true);
         return all;
     }
 

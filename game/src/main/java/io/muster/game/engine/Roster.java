@@ -9,6 +9,7 @@ import io.muster.game.Account;
 import io.muster.game.GameType;
 import io.muster.game.Player;
 import io.muster.game.json.JsonText;
+import io.muster.node.time.RunClock;
 import org.agrona.DirectBuffer;
 
 import java.security.MessageDigest;
@@ -39,7 +40,7 @@ final class Roster
         SEATED, DISCONNECTED, LEFT
     }
 
-    record RosterEntry(Player player, int seat, String pass, SeatState state)
+    record RosterEntry(Player player, int seat, String pass, SeatState state, long sinceNs)
     {
         /** Ids are texts, since Godot and JavaScript read all numbers as floats. */
         ObjectNode brief()
@@ -90,14 +91,16 @@ final class Roster
     {
         final byte[] pass = new byte[PASS_BYTES];
         PASSES.nextBytes(pass);
-        entries.put(player.userId(), new RosterEntry(player, seat, HexFormat.of().formatHex(pass), SeatState.SEATED));
+        entries.put(player.userId(),
+            new RosterEntry(player, seat, HexFormat.of().formatHex(pass), SeatState.SEATED, 0));
         return entries.get(player.userId()).pass;
     }
 
     synchronized void setState(final long userId, final SeatState state)
     {
         entries.computeIfPresent(userId, (id, it) ->
-            new RosterEntry(it.player, it.seat, it.pass, it.state == SeatState.LEFT ? it.state : state));
+            it.state == SeatState.LEFT ? it :
+            new RosterEntry(it.player, it.seat, it.pass, state, RunClock.INSTANCE.nanoTime()));
         if (state == SeatState.LEFT && entries.containsKey(userId))
         {
             entries.put(userId, entries.remove(userId));
@@ -110,7 +113,8 @@ final class Roster
     synchronized void changeAccount(final long userId, final UnaryOperator<Account> change)
     {
         entries.computeIfPresent(userId, (id, it) ->
-            new RosterEntry(it.player.withAccount(change.apply(it.player.account())), it.seat, it.pass, it.state));
+            new RosterEntry(it.player.withAccount(change.apply(it.player.account())), it.seat, it.pass, it.state,
+            it.sinceNs));
     }
 
     synchronized List<RosterEntry> all()

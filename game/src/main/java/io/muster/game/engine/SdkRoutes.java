@@ -1,6 +1,7 @@
 package io.muster.game.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ValueStringEncoder;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -31,6 +33,8 @@ final class SdkRoutes
     /** The calls of one server that have no outcome. A further call is refused. */
     private static final int CALLS_MAX = 256;
     private static final int KEY_CHARS_MAX = 200;
+    /** A player that leaves within this time before the result has seen the end. An earlier leaver has lost. */
+    private static final long PARTING_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final AtomicInteger openCalls = new AtomicInteger();
     private final EngineServer server;
@@ -54,7 +58,7 @@ final class SdkRoutes
                 CompletableFuture.completedFuture(running().roster.withPass(text(body, "pass")).whole());
             case "POST /muster/leave" ->
                 game().release(game().roster.withId(text(body, "player")), body.path("text").asText(""));
-            case "POST /muster/result" -> game().result(ranksOf(body));
+            case "POST /muster/result" -> game().result(ranksOf(body, nowNs));
             case "POST /muster/room" -> game().changeRoom(roomChangeOf(body));
             case "POST /muster/call" -> call(body);
             default -> change(route, body, nowNs);
@@ -110,18 +114,19 @@ final class SdkRoutes
             "the keys are " + String.join(", ", keys));
     }
 
-    private Map<Player, Integer> ranksOf(final JsonNode body)
+    private Map<Player, Integer> ranksOf(final JsonNode body, final long nowNs)
     {
         allow(body, "teams", "players");
         SdkRefusal.require(body.properties().stream().allMatch((it) -> it.getValue().isObject()) && !body.isEmpty(),
             "expected {\"teams\": {TEAM: RANK}} or {\"players\": {ID: RANK}}");
         final Map<RosterEntry, Integer> ranks = new HashMap<>();
         final List<RosterEntry> all = game().roster.all();
+        final int loss = body.path("teams").valueStream().mapToInt(SdkRoutes::rankOf).reduce(2, Math::max);
         body.path("teams").properties().forEach((team) ->
         {
             SdkRefusal.require(team.getKey().matches("[1-9]\\d{0,2}"), "a team is a number from 1");
             all.stream().filter((it) -> it.player().team() == Integer.parseInt(team.getKey()))
-                .forEach((it) -> ranks.put(it, rankOf(team.getValue())));
+                .forEach((it) -> ranks.put(it, hasQuit(it, nowNs) ? loss : rankOf(team.getValue())));
         });
         body.path("players").properties().forEach((player) ->
         {
@@ -129,11 +134,17 @@ final class SdkRoutes
             all.stream().filter((it) -> it.player().userId() == userId)
                 .forEach((it) -> ranks.put(it, rankOf(player.getValue())));
         });
+        SdkRefusal.require(!ranks.isEmpty(), "the result ranks no player; only the players of a queue have teams");
         // A result has room for as many players as the largest instance, so the oldest leavers are left out.
         return ranks.keySet().stream()
             .sorted(Comparator.comparing((RosterEntry it) -> it.state() == Roster.SeatState.LEFT)
             .thenComparing((it) -> -all.indexOf(it))).limit(GameType.SEATS_MAX)
             .collect(Collectors.toMap(RosterEntry::player, ranks::get));
+    }
+
+    private static boolean hasQuit(final RosterEntry player, final long nowNs)
+    {
+        return player.state() == Roster.SeatState.LEFT && nowNs - player.sinceNs() > PARTING_NS;
     }
 
     private static int rankOf(final JsonNode rank)
@@ -158,11 +169,24 @@ final class SdkRoutes
         };
     }
 
+    /** Godot writes each number that it has read from JSON as a float, such as 3.0. */
+    private static JsonNode withWholeNumbers(final JsonNode value)
+    {
+        value.properties().forEach((member) -> member.setValue(withWholeNumbers(member.getValue())));
+        for (int i = 0; value.isArray() && i < value.size(); i++)
+        {
+            ((ArrayNode)value).set(i, withWholeNumbers(value.get(i)));
+        }
+        return value.isDouble() && value.canConvertToExactIntegral() && value.canConvertToLong() ?
+            JSON.getNodeFactory().numberNode(value.asLong()) : value;
+    }
+
     private CompletableFuture<ObjectNode> call(final JsonNode body)
     {
         allow(body, "method", "arguments", "player", "key");
         final String method = text(body, "method");
-        final String arguments = body.hasNonNull("arguments") ? body.get("arguments").toString() : "{}";
+        final String arguments = body.hasNonNull("arguments") ? withWholeNumbers(body.get("arguments")).toString() :
+            "{}";
         final String key = body.has("key") ? text(body, "key") : UUID.randomUUID().toString();
         SdkRefusal.require(method.matches("[\\w.-]{1,48}"), "a method is a name such as shop.buy");
         SdkRefusal.require(!key.isEmpty() && key.length() <= KEY_CHARS_MAX,

@@ -50,10 +50,11 @@ final class ServerPool
         return servers.stream().filter((it) -> it.state == state).count();
     }
 
-    /** Returns the number of servers that instances or a deployment wait for, beyond those that start already. */
+    /** Returns the number of servers that instances wait for, beyond those that start already. */
     long urgentLack()
     {
-        return waiting.size() + (trial == null ? 0 : 1) - count(ServerState.SCHEDULED);
+        // Servers that reserve themselves count as warm, or each of them would cause another start.
+        return Math.min(lack(), waiting.size() - count(ServerState.SCHEDULED));
     }
 
     /** Returns the number of missing servers; negative for a surplus. */
@@ -92,6 +93,10 @@ final class ServerPool
             {
                 failures = nowNs - server.sinceNs >= STABLE_NS && server.sinceNs - nextStartNs >= 0 ? 0 : failures;
                 endTrial(null);
+            }
+            if (server.isProbe && trial == null)
+            {
+                server.retire(nowNs);
             }
             if (server.state == ServerState.READY && !waiting.isEmpty())
             {
@@ -135,7 +140,6 @@ final class ServerPool
     /** Returns the spare server that is the smallest loss. */
     Optional<EngineServer> leastUseful()
     {
-        return servers.stream().filter((it) -> it.isSpare() && (it.state != ServerState.RESERVED || !isWanted))
-            .min(Comparator.comparing((it) -> it.state == ServerState.READY));
+        return servers.stream().filter(EngineServer::isSpare).min(Comparator.comparing((it) -> it.state));
     }
 }

@@ -14,14 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The process of one engine server. It leads a process group of its own, and has a guard: a shell that kills this
- * group as soon as its pipe from the node closes. So no server outlives a node that is killed. Windows has no guard.
+ * The process of one engine server. It leads a process group of its own, and has a guard: a shell that kills the server
+ * and all its children as soon as the guard's pipe from the node closes. So no server outlives a node that is killed.
+ * Windows has no guard.
  */
 final class ServerProcess
 {
@@ -29,8 +32,19 @@ final class ServerProcess
     /** The server waits until its guard runs. A machine without memory kills servers before it kills the node. */
     private static final String LAUNCHER =
         "{ echo 500 > /proc/self/oom_score_adj; } 2> /dev/null; read guarded && exec \"$@\" < /dev/null";
-    private static final String GUARD = "trap '' HUP INT TERM; send() { kill -s $1 -- -$0 || kill -s $1 $0; }; " +
-        "while read signal; do send $signal; done; send KILL";
+    /** By this variable the guard finds the children that have left the group, as {@code timeout} does. */
+    private static final String MARK = "MUSTER_SERVER";
+    /** Each process gets one SIGTERM, since some engines take a second as the order to end at once. */
+    private static final String GUARD = """
+        trap '' HUP INT TERM
+        marked() { grep -lsaF "$1" /proc/[0-9]*/environ | cut -d/ -f3; }
+        while read terminate
+        do
+            if [ -d /proc/self ]; then kill $({ echo $0; marked $1; } | sort -u); else kill -- -$0 || kill $0; fi
+        done
+        kill -s KILL -- -$0 || kill -s KILL $0
+        kill -s KILL $(marked $1)
+        """;
     /** The only variables of the node that a server gets. */
     private static final Pattern PASSED_ON = Pattern.compile(
         "(?i)PATH|LANG|LC_ALL|TZ|LD_LIBRARY_PATH|JAVA_HOME|DOTNET_ROOT|SYSTEMROOT|WINDIR|COMSPEC|PATHEXT");
@@ -62,30 +76,39 @@ final class ServerProcess
         Stream.of("HOME", "TMPDIR", "TEMP", "TMP", "USERPROFILE", "APPDATA", "LOCALAPPDATA")
             .forEach((variable) -> builder.environment().put(variable, home.toString()));
 
-        process = builder.start();
+        final String id = UUID.randomUUID().toString();
+        builder.environment().put(MARK, id);
+
+        // The JDK closes the output of a process at its exit. Behind cat, the children of a script can still write.
+        final List<Process> pipeline =
+            ProcessBuilder.startPipeline(hasShell ? List.of(builder, helper("exec cat", "cat")) : List.of(builder));
+        process = pipeline.get(0);
         try (OutputStream input = process.getOutputStream())
         {
-            guard = hasShell ? startGuard(process.pid()) : null;
+            guard = !hasShell ? null : helper(GUARD, String.valueOf(process.pid()), MARK + "=" + id)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
             input.write(hasShell ? new byte[]{ '\n' } : new byte[0]);
         }
         output = new OutputTail(name);
-        final Thread reader = new Thread(() -> output.read(process.getInputStream()), "engine-output");
+        final Thread reader =
+            new Thread(() -> output.read(pipeline.get(pipeline.size() - 1).getInputStream()), "engine-output");
         reader.setDaemon(true);
         reader.start();
     }
 
-    private static Process startGuard(final long pid) throws IOException
+    private static ProcessBuilder helper(final String script, final String... arguments)
     {
-        final ProcessBuilder builder = new ProcessBuilder(inOwnGroup(GUARD, String.valueOf(pid)))
-            .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().clear();
-        return builder.start();
+        final ProcessBuilder builder =
+            new ProcessBuilder(inOwnGroup(script, arguments)).redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().keySet().retainAll(Set.of("PATH"));
+        return builder;
     }
 
-    private static List<String> inOwnGroup(final String script, final String argument)
+    private static List<String> inOwnGroup(final String script, final String... arguments)
     {
-        return Stream.concat(Stream.of("/usr/bin/setsid", "/bin/setsid").filter((it) -> Files.isExecutable(Path.of(it)))
-            .limit(1), Stream.of(SHELL, "-c", script, argument)).toList();
+        return Stream.of(
+            Stream.of("/usr/bin/setsid", "/bin/setsid").filter((it) -> Files.isExecutable(Path.of(it))).limit(1),
+            Stream.of(SHELL, "-c", script), Stream.of(arguments)).flatMap(Function.identity()).toList();
     }
 
     long pid()
@@ -103,7 +126,7 @@ final class ServerProcess
         return process.exitValue();
     }
 
-    /** Sends SIGTERM to the whole group, since the command may be a script around the server. */
+    /** Sends SIGTERM to the children too, since the command may be a script around the server. */
     void terminate()
     {
         if (guard == null)
@@ -122,7 +145,7 @@ final class ServerProcess
         }
     }
 
-    /** Kills the server, the rest of its group, and its children that have left the group. */
+    /** Kills the server, and all its children. */
     void kill()
     {
         if (process.isAlive())

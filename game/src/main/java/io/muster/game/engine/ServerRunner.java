@@ -22,8 +22,8 @@ interface ServerRunner extends AutoCloseable
     /** Lists the crash of a server that has ended, with its last lines. */
     void reportCrash(EngineServer server);
 
-    /** Returns the last line of a server that has ended, or an empty text. */
-    String lastLineOf(EngineServer server);
+    /** Returns a colon and the most telling of the last lines of a server that has ended; or an empty text. */
+    String causeOf(EngineServer server);
 
     @Override
     void close();

@@ -21,6 +21,7 @@ final class Supervisor
 {
     /** A surplus lasts so long before servers stop, since a node that registers again learns its versions anew. */
     static final long SURPLUS_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long WARNING_NS = TimeUnit.MINUTES.toNanos(5);
 
     final Map<String, ServerPool> pools = new LinkedHashMap<>();
     /** Servers that have failed. */
@@ -33,6 +34,8 @@ final class Supervisor
     private final Consumer<String> warnings;
     private long lastNumber;
     private boolean lacksPorts;
+    /** Null before the first warning. */
+    private Long warnedNs;
 
     Supervisor(
         final String host,
@@ -68,6 +71,7 @@ final class Supervisor
     /** Does all that is due. */
     void poll(final long nowNs)
     {
+        ports.poll(nowNs);
         for (final ServerPool pool : pools.values())
         {
             List.copyOf(pool.servers).forEach((server) -> poll(pool, server, nowNs));
@@ -77,6 +81,7 @@ final class Supervisor
                 pool.refuseUnserved(RefusalCode.INSTANCE_NOT_STARTED);
             }
             install(pool, nowNs);
+            probe(pool, nowNs);
             trim(pool, nowNs);
         }
 
@@ -90,6 +95,7 @@ final class Supervisor
                 .anyMatch((pool) -> start(pool, nowNs));
         }
 
+        warnIfFull(nowNs);
         if (pools.values().removeIf((pool) ->
             !pool.isWanted && pool.servers.isEmpty() && pool.lack() == 0 && nowNs - pool.neededNs >= SURPLUS_NS))
         {
@@ -111,7 +117,7 @@ final class Supervisor
             pool.onFailure(nowNs);
             pool.endTrial(ErrorCode.GAME_JAR_UNUSABLE.exception("the engine server " + pool.type.name() + " " +
                 Objects.requireNonNullElse(server.failure, "called Shutdown before Ready") +
-                runner.lastLineOf(server)));
+                runner.causeOf(server)));
         }
         failures += server.failure == null ? 0 : 1;
         // A loop would push all other crashes out of the list.
@@ -121,9 +127,20 @@ final class Supervisor
         }
     }
 
+    private void warnIfFull(final long nowNs)
+    {
+        if (!ports.isEmpty() && (warnedNs == null || nowNs - warnedNs >= WARNING_NS) && pools.values().stream()
+            .anyMatch((pool) -> pool.isWanted && !hasOrGetsPorts(pool) &&
+            pool.servers.stream().noneMatch(EngineServer::isSpare)))
+        {
+            warnedNs = nowNs;
+            warnings.accept("all ports of " + EngineHosting.PORTS + " are taken, so this node starts no engine server");
+        }
+    }
+
     private void install(final ServerPool pool, final long nowNs)
     {
-        if (pool.build == null && !pool.isPaused(nowNs) && pool.lack() > 0 && hasOrGetsPorts(pool))
+        if (pool.build == null && !pool.isPaused(nowNs) && pool.lack() > 0 && !ports.isEmpty())
         {
             pool.build = runner.install(pool.type);
         }
@@ -176,8 +193,20 @@ final class Supervisor
         if (ending == 0 && spare.isEmpty())
         {
             pool.refuseUnserved(RefusalCode.GAME_NODES_FULL);
-            // A full node cannot try the version, which is no reason to refuse it.
+        }
+    }
+
+    /** A busy node tries a version too, and takes no port from a match for that. */
+    private void probe(final ServerPool pool, final long nowNs)
+    {
+        if (ports.isEmpty())
+        {
             pool.endTrial(null);
+        }
+        else if (pool.trial != null && pool.mayStart(nowNs) && pool.servers.stream().noneMatch(EngineServer::isSpare) &&
+            !start(pool, nowNs))
+        {
+            start(pool, ports.borrow(pool.type.file.portCount()), true, nowNs);
         }
     }
 
@@ -196,11 +225,16 @@ final class Supervisor
 
     private boolean start(final ServerPool pool, final long nowNs)
     {
-        final List<Integer> taken = ports.take(pool.type.file.portCount());
+        return start(pool, ports.take(pool.type.file.portCount()), false, nowNs);
+    }
+
+    private boolean start(final ServerPool pool, final List<Integer> taken, final boolean isProbe, final long nowNs)
+    {
         if (!taken.isEmpty())
         {
             final EngineServer server =
                 new EngineServer(pool.type, pool.type.name() + "-" + nodeId + "-" + ++lastNumber, taken, nowNs);
+            server.isProbe = isProbe;
             pool.servers.add(server);
             runner.start(server, pool.build.join(), nowNs);
             if (server.state.isEnding())

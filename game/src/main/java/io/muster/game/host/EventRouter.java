@@ -189,6 +189,7 @@ final class EventRouter implements LinkListener
     {
         counters.registered.setOrdered(0);
         commands.linkDown();
+        agent.results.release();
         agent.resume.onDown();
         for (int i = 0; i < workers.count(); i++)
         {

@@ -41,11 +41,13 @@ public final class GameAgent implements Agent
     /** The time that a drain waits for the spool after the last instance has ended. */
     private static final long SPOOL_WAIT_NS = TimeUnit.SECONDS.toNanos(30);
 
+    public final EngineLink engines;
+
     final HostCounters counters;
     final NodeResume resume;
     final NodeStop stop;
     final ServiceHost services;
-    final EngineLink engines;
+    final CommandBarrier results;
     final PacketBacklogs backlogs;
 
     private final NanoClock clock;
@@ -92,6 +94,7 @@ public final class GameAgent implements Agent
         commands = new AgentCommands(
             types, settings, new CrashSender(environment.reports()::nextCrash), versions, environment.engines());
         engines = environment.engines().link;
+        results = new CommandBarrier(workers, engines);
         watchdog = new WorkerWatchdog(workers, commands, counters, environment, settings);
         blockedSteps = new BlockedSteps(workers, commands, settings.limits.standbyTimeoutNs());
         store = environment.store();
@@ -194,6 +197,7 @@ public final class GameAgent implements Agent
         blockedSteps.check(nowNs);
         commands.versions.poll(nowNs);
         longPackets.poll(nowNs);
+        results.poll(master);
         return services.poll(nowNs, toWorld) + sendCommands(nowNs) + workers.sendWaiting() + master.poll(nowNs) +
             players.poll(packets, RECEIVED_LIMIT) + sendPackets(nowNs) + sendToWorld(nowNs) +
             (stop.hasBegun() ? 0 : resume.poll(master, nowNs)) +

@@ -116,7 +116,10 @@ public final class GameNode implements Node
         settings.require(game.savesGames || game.durableTypes.equals(Set.of("")), "game.durable needs game.savedGames");
     }
 
-    /** Lets the games try a restore now and then, as {@code muster dev} does. To be called before the start. */
+    /**
+     * Lets the games try a restore now and then, as {@code muster dev} does. There a new version also does not wait
+     * for its first engine server, since the next save must not wait either. To be called before the start.
+     */
     public void checkRestores()
     {
         checksRestores = true;
@@ -206,12 +209,12 @@ public final class GameNode implements Node
         }
         resources.add(events::awaitSettled);
         resources.add(spool::awaitSettled);
-        resources.add(engines);
         host.workers().forEach((worker) ->
             resources.runAbandonable(worker, threads.idleStrategy(worker::timerNs, worker::hasUrgent), onFailure,
                 (work) -> new GameThread(work, host.stepLimits())));
         resources.add(host.agent()::beginStop);
         resources.add(() -> saveGames(host.agent(), saves, threads));
+        resources.add(engines);
         final TickReport ticks = new TickReport(host.workers().stream().map(WorkerAgent::slowest).toList());
         final NodeAlerts alerts = new NodeAlerts();
         alerts.watchDisk(game.spoolDir(node.nodeId), node.diskBytesMin);
@@ -260,7 +263,7 @@ public final class GameNode implements Node
         {
             gameTypes.checkVersion(types, spool.channel().isServed);
             engineSettings.check(taken.apply(types));
-        }, (types) -> engines.tryOut(taken.apply(types)), threads::wake);
+        }, (types) -> engines.tryOut(checksRestores ? List.of() : taken.apply(types)), threads::wake);
     }
 
     private static void connect(final WorkerAgent worker, final LocalPeers local, final NodeThreads threads)

@@ -446,6 +446,11 @@ public final class Instance implements InstanceAccounts.JoinListener
     public void end(final SeatReason reason, final String text, final long nowNs)
     {
         step(StepKind.END, 0, reason.value(), text, nowNs);
+        if (reason == SeatReason.ABANDONED && isOpen() && prepared.game() instanceof EngineGame engine &&
+            engine.awaitResult())
+        {
+            return;
+        }
         if (state == State.RUNNING)
         {
             applyQueuedInputs(nowNs);

@@ -1,6 +1,7 @@
 package io.muster.game.jar;
 
 import io.muster.game.GameType;
+import io.muster.game.engine.EngineFile;
 import io.muster.game.engine.EngineType;
 import io.muster.game.guard.StepStopped;
 import io.muster.game.runner.ConfigFiles;
@@ -93,7 +94,8 @@ final class GameJarLoader
         if (types.isEmpty())
         {
             throw new IllegalArgumentException(
-                "it lists no game type in META-INF/services/" + GameType.class.getName());
+                "it lists no game type in META-INF/services/" + GameType.class.getName() +
+                ", and has no file in " + EngineFile.FOLDER);
         }
         types.forEach(GameTypeValidator::check);
         types.forEach(ConfigFiles::check);

@@ -81,8 +81,7 @@ public final class HostLog implements HostListener
     /** Prints and lists the crash of an engine server. Any thread may call it. */
     public void onServerFailed(final Crash crash)
     {
-        out.println("muster: " + ErrorCode.ENGINE_SERVER_FAILED.code() + " " + crash.exception() +
-            "; ./muster crashes has its last lines");
+        out.println("muster: " + ErrorCode.ENGINE_SERVER_FAILED.code() + " " + crash.exception());
         crashes.add(crash);
     }
 

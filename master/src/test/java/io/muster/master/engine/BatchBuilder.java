@@ -24,11 +24,13 @@ import io.muster.codecs.OfferStoreEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeEncoder;
 import io.muster.codecs.ReportDrainEncoder;
+import io.muster.codecs.ReportSupplyEncoder;
 import io.muster.codecs.RevokeAccountEncoder;
 import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.SeatDeclinedEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatReleasedEncoder;
+import io.muster.codecs.ServerSupply;
 import io.muster.codecs.UserAckEncoder;
 import io.muster.codecs.UserDetachEncoder;
 import io.muster.codecs.UserEnterEncoder;
@@ -472,6 +474,12 @@ public final class BatchBuilder
         final ChangeCapacityEncoder changeCapacity = new ChangeCapacityEncoder();
         changeCapacity.wrapAndApplyHeader(buffer, room(), header).capacity(capacity);
         return add(changeCapacity.encodedLength());
+    }
+
+    public BatchBuilder reportSupply(final String game, final ServerSupply supply)
+    {
+        return add(new ReportSupplyEncoder().wrapAndApplyHeader(buffer, room(), header).version(Keyword.NONE)
+            .gameType(game).supply(supply).encodedLength());
     }
 
     /** Adds a declaration of attributes and tags: {@code map:word}, {@code rating:number}, {@code #ranked}. */

@@ -470,7 +470,8 @@ public enum ErrorCode
     VERSION_NOT_STORED(1303, ErrorCode.SYSTEM, "the file of a version cannot be copied to or from the masters",
         "the process needs node.statusTokenFile, and access to the status ports of the masters"),
     VERSION_NOT_LOADED(1304, ErrorCode.REFUSED, "a game node has not loaded a version; the current version stays",
-        "the log of that node names any failure; without one, a static initializer may hang"),
+        "the log of that node names any failure; without one, a static initializer may hang; ./muster crashes has " +
+        "the output of an engine server"),
     VERSION_REFUSED(1305, ErrorCode.REFUSED, "the cluster has refused the change of its version; nothing was changed",
         ""),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",

@@ -94,6 +94,11 @@ final class CommandSender
         return window.lastSeq();
     }
 
+    long appliedSeq()
+    {
+        return window.firstSeq() - 1;
+    }
+
     boolean isEmpty()
     {
         return window.count() == 0;

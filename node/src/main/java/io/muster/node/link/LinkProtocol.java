@@ -279,6 +279,18 @@ public final class LinkProtocol
         staysRegistered = true;
     }
 
+    /** Returns the number of the last command that was sent. */
+    public long lastCommandSeq()
+    {
+        return commands.lastSeq();
+    }
+
+    /** True if the master has applied the command with a number. */
+    public boolean isApplied(final long commandSeq)
+    {
+        return commandSeq <= commands.appliedSeq();
+    }
+
     /** Passes the commands that are not known to be applied to a visitor, each as a whole buffer with its number. */
     public void visitUnapplied(final ObjLongConsumer<DirectBuffer> visitor)
     {

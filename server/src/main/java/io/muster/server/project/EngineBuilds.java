@@ -1,6 +1,7 @@
 package io.muster.server.project;
 
 import io.muster.game.engine.EngineFile;
+import java.nio.file.FileSystemLoopException;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.StrayFiles;
@@ -83,6 +84,12 @@ record EngineBuilds(ProjectFiles project)
         {
             return all.filter((it) -> Files.isRegularFile(it) && !(pathOf(it) + "/").contains("/.git/")).sorted()
                 .toList();
+        }
+        catch (final UncheckedIOException ex)
+        {
+            throw ErrorCode.VERSION_INVALID.exception(ex.getCause() instanceof FileSystemLoopException loop ?
+                "the link " + loop.getFile() + " leads in a circle" : "cannot read " + folder + ": " + ex.getCause(),
+                ex);
         }
     }
 

@@ -93,6 +93,10 @@ final class ProjectBuild
             return jar;
         }
         Files.createDirectories(work);
+        if (!Files.exists(pom) && Files.isDirectory(pom.resolveSibling("src/main")))
+        {
+            throw ErrorCode.BUILD_FAILED.exception("the project has src/main, but no pom.xml and no Gradle build");
+        }
         if (!Files.exists(pom))
         {
             // A project may have only engine servers.

@@ -49,7 +49,10 @@ const list = () => search({
 const describe = crash => html`${facts([['Game', crash.game], ['Cause', CAUSES[crash.kind]],
         ['Node', nodeLink(crash.node)], crash.tick > 0 && ['Tick', number(crash.tick)], ['Time', when(crash.timeMs)]])}
     <h3>${crash.kind === 'engine' ? 'Last output' : 'Stack trace'}</h3><pre class="lines">${crash.stackTrace}</pre>
-    ${crash.kind !== 'engine' && journal(crash)}`;
+    ${crash.kind === 'engine' ? server(crash) : journal(crash)}`;
+
+const server = crash =>
+    html`<p>${link(href('engines/' + crash.exception.split(' ')[3]), 'The server and its output', 'btn small')}</p>`;
 
 const journal = crash => html`<h3>Replay</h3>
     ${crash.replay ? replay(crash) : html`<p class="quiet">There is no journal:

@@ -4,7 +4,8 @@ import { read } from '../lib/api.mjs';
 import { bytes, when } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
 import {
-    box, copyable, detail, emptyState, facts, forOperators, head, link, loaded, nodeLink, state, table, withDetail
+    box, copyable, detail, emptyState, facts, forOperators, head, link, loaded, nodeLink, panel, state, table,
+    withDetail
 } from '../lib/parts.mjs';
 import { href, opening } from '../lib/route.mjs';
 
@@ -14,8 +15,11 @@ export const key = 'j';
 const SHAPES = { ready: 'wait', reserved: 'wait', allocated: 'ok' };
 
 export const view = ({ open }) => html`${head(title, 'The processes of Godot, Unity or Unreal on the game nodes.')}
-    ${withDetail(box(loaded(read('/v1/engine-servers'), list)), open && detail(html`Server ${copyable(open)}`,
-        forOperators(() => loaded(read('/v1/engine-servers/' + encodeURIComponent(open)), describe))))}`;
+    ${withDetail(box(loaded(read('/v1/engine-servers'), list)),
+        open && detail(html`Server ${copyable(open)}`, about(open, describe)))}
+    ${open && panel('Last output of ' + open, about(open, outputOf))}`;
+
+const about = (name, show) => forOperators(() => loaded(read('/v1/engine-servers/' + encodeURIComponent(name)), show));
 
 const stateOf = server => state(server.state, SHAPES[server.state]);
 const memoryOf = server => server.memoryBytes > 0 ? bytes(server.memoryBytes) : '–';
@@ -34,8 +38,10 @@ const list = ({ items, silentNodes }) => html`${!items.length ?
         ['Version', server => server.version, 'p3']
     ], items)}${silentNodes.length > 0 && html`<p class="quiet">No reply from ${silentNodes.join(', ')}.</p>`}`;
 
-const describe = server => html`${facts([['Game', server.game], ['Version', server.version],
+const describe = server => facts([['Game', server.game], ['Version', server.version],
     ['State', stateOf(server)], server.failure && ['Failure', server.failure], ['Instance', instanceOf(server)],
     ['Node', nodeLink(server.node)], ['Port', server.port], ['Process', server.pid], ['Memory', memoryOf(server)],
-    ['Started', when(server.startedMs)]])}
-    <h3>Last output</h3><pre class="lines">${server.output.join('\n') || 'The server has printed nothing.'}</pre>`;
+    ['Started', when(server.startedMs)]]);
+
+const outputOf = server => html`<div class="tail" tabindex="0" role="log" aria-label="Output">
+    <pre class="lines">${server.output.join('\n') || 'The server has printed nothing.'}</pre></div>`;

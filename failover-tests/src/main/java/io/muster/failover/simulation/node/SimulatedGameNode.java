@@ -6,6 +6,7 @@ import io.muster.failover.simulation.runtime.InvariantViolation;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.game.GameType;
 import io.muster.game.call.ServiceTools;
+import io.muster.game.engine.EngineLink;
 import io.muster.game.host.GameAgent;
 import io.muster.game.host.GameHost;
 import io.muster.game.host.GameSettings;
@@ -242,6 +243,12 @@ public final class SimulatedGameNode extends SimulatedNode
                 disk.losePower(random());
             }
         }
+    }
+
+    /** Returns the carrier of the calls of engine servers in the present process. */
+    public EngineLink engines()
+    {
+        return host.agent().engines;
     }
 
     /** Returns the agent of the spool; null if no game uses the store, and while the process is stopped. */

@@ -81,6 +81,14 @@ final class Bank
         return drawn;
     }
 
+    /** The call of an engine server. */
+    @Callable(Callable.Callers.BACKEND)
+    int tip(final Call call)
+    {
+        call.grant("tips", 1);
+        return call.random().nextInt(Integer.MAX_VALUE);
+    }
+
     @On(Hook.ACCOUNT_CREATED)
     void welcome(final Call call)
     {

@@ -44,7 +44,7 @@ public final class ServiceFeature implements SimulatedFeature
     private static final int TRADING_TICKS = 50;
     private static final ServiceSet SERVICES = ServiceSet.load(Bank.class.getClassLoader(),
         List.of(Bank.class.getName(), Bank.class.getName() + " act number action other",
-        Bank.class.getName() + " ask number action other"));
+        Bank.class.getName() + " ask number action other", Bank.class.getName() + " tip"));
 
     final List<CallerFacet> facets = new ArrayList<>();
     private final StoreFeature store;

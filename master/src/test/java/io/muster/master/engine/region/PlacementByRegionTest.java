@@ -13,6 +13,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.PlaceMatchEncoder;
 import io.muster.codecs.PutQueueEncoder;
 import io.muster.codecs.RoomsFoundDecoder;
+import io.muster.codecs.ServerSupply;
 import io.muster.codecs.TravelEncoder;
 import io.muster.codecs.VersionLoadedEncoder;
 import io.muster.master.engine.BatchBuilder;
@@ -45,6 +46,20 @@ class PlacementByRegionTest
         IntStream.range(0, 5).forEach((i) -> fixture.create(US, false));
 
         assertEquals(List.of(12, 12, 13, 13, 11), fixture.nodesOfInstances());
+    }
+
+    @Test
+    void shouldPreferAReadyEngineServerAndSkipANodeWithoutServers()
+    {
+        fixture.node(13).send((it) -> it.reportSupply("arena", ServerSupply.NONE));
+        fixture.node(11).send((it) -> it.reportSupply("arena", ServerSupply.STARTING));
+        fixture.create(ASIA, false);
+        // The start of a server is no reason to leave the player's region.
+        fixture.create(EU, false);
+        fixture.node(13).send((it) -> it.reportSupply("arena", ServerSupply.READY));
+        fixture.create(ASIA, false);
+
+        assertEquals(List.of(12, 11, 13), fixture.nodesOfInstances());
     }
 
     @Test
