@@ -80,7 +80,7 @@ namespace Muster
 
         /// <summary>Reports the result by the ids of the players. Rank 1 is best. The first result counts.</summary>
         public Task ReportPlayersAsync(IReadOnlyDictionary<string, int> ranks) =>
-            PostAsync("/muster/result", ("players", Json.OfMap(ranks, it => it)));
+            ReportTeamsAsync(new Dictionary<int, int>(), ranks);
 
         /// <summary>
         /// Reports the result by the numbers of the teams. A player that has quit loses, unless it has its own rank.
@@ -88,7 +88,7 @@ namespace Muster
         public Task ReportTeamsAsync(
             IReadOnlyDictionary<int, int> ranks, IReadOnlyDictionary<string, int>? playerRanks = null) =>
             PostAsync("/muster/result", ("teams", Json.OfMap(ranks, it => it)),
-                ("players", Json.OfMap(playerRanks, it => it)));
+                ("players", Json.OfMap(playerRanks, it => it)), ("instance", Json.Member(Instance, "id")));
 
         /// <summary>
         /// Calls a method of a service, for the account of a player or without one, and returns the tree of its result.

@@ -75,7 +75,7 @@ func report_leaver(player_id: String, text := "") -> Reply:
 
 ## Reports the result by the ids of the players. Rank 1 is best, and equal ranks are a draw. The first result counts.
 func report_players(ranks: Dictionary) -> Reply:
-	return await _post("/muster/result", {players = ranks})
+	return await report_teams({}, ranks)
 
 
 ## Reports the result by the numbers of the teams. A player that has quit loses, unless it has a rank of its own.
@@ -83,7 +83,10 @@ func report_teams(ranks: Dictionary, player_ranks := {}) -> Reply:
 	var teams := {}
 	for team: Variant in ranks:
 		teams[int(team)] = ranks[team]
-	return await _post("/muster/result", {teams = teams, players = player_ranks})
+	var body := {teams = teams, players = player_ranks}
+	if instance:
+		body.instance = instance.id
+	return await _post("/muster/result", body)
 
 
 ## Calls a method of a service, for the account of a player or without one, and gives its result. All calls of a method

@@ -5,7 +5,6 @@ import io.muster.node.version.PageContent;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -22,8 +21,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 /** Puts builds on the disk of a game node, and fetches only the files that the node lacks. One thread at a time. */
 public final class BuildCache
 {
-    /** A smaller file is copied, so that a server which writes into its folder changes no other version. */
-    private static final int LINKED_BYTES_MIN = 4 << 20;
     /** Linux cannot run a script as Git or an editor on Windows has saved it: with a BOM or with CRLF. */
     private static final Pattern WINDOWS_SCRIPT = Pattern.compile("\u00ef\u00bb\u00bf#!|#![^\n]*\r\n");
     private static final int SCRIPT_BYTES_MAX = 256 << 10;
@@ -77,20 +74,9 @@ public final class BuildCache
         }
     }
 
+    /** Copies a file. With a link, a server that writes into its folder would change other versions. */
     private static void place(final Path content, final Path target) throws IOException
     {
-        try
-        {
-            if (Files.size(content) >= LINKED_BYTES_MIN)
-            {
-                Files.createLink(target, content);
-                return;
-            }
-        }
-        catch (final FileSystemException | UnsupportedOperationException withoutLinks)
-        {
-            // A copy does as well.
-        }
         final String bytes = Files.size(content) < SCRIPT_BYTES_MAX ? Files.readString(content, ISO_8859_1) : "";
         if (WINDOWS_SCRIPT.matcher(bytes).lookingAt() && !bytes.contains("\0"))
         {

@@ -25,6 +25,7 @@ final class EngineServer
     final EngineType type;
     final String name;
     final List<Integer> ports;
+    final long startedNs;
     final String uid = UUID.randomUUID().toString();
     final Instant created = Instant.now();
     final Map<String, String> labels = new TreeMap<>();
@@ -55,6 +56,7 @@ final class EngineServer
         this.type = type;
         this.name = name;
         this.ports = ports;
+        startedNs = nowNs;
         sinceNs = nowNs;
     }
 

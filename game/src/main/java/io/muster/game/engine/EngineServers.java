@@ -27,8 +27,6 @@ import java.util.stream.Stream;
 public final class EngineServers implements AutoCloseable
 {
     private static final long POLL_MS = 100;
-    /** A deployment waits so long for the first server of a game, and then goes on without it. */
-    private static final long TRIAL_S = 90;
     /** At the stop of the node: the time after SIGTERM, and then the time for the last calls. */
     private static final long CLOSE_MS = 3_000;
     private static final long REPLY_S = 4;
@@ -66,9 +64,9 @@ public final class EngineServers implements AutoCloseable
     }
 
     /** Returns the servers of a host that has no ports, and so refuses each such instance. */
-    public static EngineServers none()
+    public static EngineServers none(final int nodeId)
     {
-        return new EngineServers(EngineHosting.OFF, 0, null, (crash) -> {}, (warning) -> {}, () -> {});
+        return new EngineServers(EngineHosting.OFF, nodeId, null, (crash) -> {}, (warning) -> {}, () -> {});
     }
 
     /** Sets the games that have warm servers. Other game types are ignored. */
@@ -86,8 +84,7 @@ public final class EngineServers implements AutoCloseable
     {
         return CompletableFuture.allOf(enginesOf(types).stream().map((type) ->
         {
-            final CompletableFuture<Void> trial =
-                new CompletableFuture<Void>().completeOnTimeout(null, TRIAL_S, TimeUnit.SECONDS);
+            final CompletableFuture<Void> trial = new CompletableFuture<>();
             execute(() -> supervisor.poolOf(type, RunClock.INSTANCE.nanoTime()).trial = trial);
             return trial;
         }).toArray(CompletableFuture[]::new));

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import static io.muster.node.text.PlainJson.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -116,8 +117,12 @@ final class SdkRoutes
 
     private Map<Player, Integer> ranksOf(final JsonNode body, final long nowNs)
     {
-        allow(body, "teams", "players");
-        SdkRefusal.require(body.properties().stream().allMatch((it) -> it.getValue().isObject()) && !body.isEmpty(),
+        allow(body, "teams", "players", "instance");
+        if (body.has("instance") && !text(body, "instance").equals(Roster.idOf(game().instanceId)))
+        {
+            throw new SdkRefusal(RefusalCode.INSTANCE_ENDED, "this server has another instance now");
+        }
+        SdkRefusal.require(Stream.of("teams", "players").allMatch((it) -> !body.has(it) || body.get(it).isObject()),
             "expected {\"teams\": {TEAM: RANK}} or {\"players\": {ID: RANK}}");
         final Map<RosterEntry, Integer> ranks = new HashMap<>();
         final List<RosterEntry> all = game().roster.all();

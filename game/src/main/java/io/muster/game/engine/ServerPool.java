@@ -122,10 +122,16 @@ final class ServerPool
         trial = null;
     }
 
-    /** Counts a server that has ended without an instance, or a build that is not installed. */
-    void onFailure(final long nowNs)
+    /**
+     * Counts a server that has ended without an instance, or a build that is not installed. Servers that have run side
+     * by side count once, since one cause, such as a lack of memory, may end them all.
+     */
+    void onFailure(final long startedNs, final long nowNs)
     {
-        nextStartNs = nowNs + Math.min(PAUSE_NS_MAX, PAUSE_NS_MIN << Math.min(failures++, 10));
+        if (startedNs - nextStartNs >= 0 || failures == 0)
+        {
+            nextStartNs = nowNs + Math.min(PAUSE_NS_MAX, PAUSE_NS_MIN << Math.min(failures++, 10));
+        }
     }
 
     /** Refuses the newest instances, for which no server is starting. */

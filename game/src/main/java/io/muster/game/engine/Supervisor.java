@@ -114,7 +114,7 @@ final class Supervisor
         ports.giveBack(server.ports);
         if (!server.hasHadInstance && !server.isRetired)
         {
-            pool.onFailure(nowNs);
+            pool.onFailure(server.startedNs, nowNs);
             pool.endTrial(ErrorCode.GAME_JAR_UNUSABLE.exception("the engine server " + pool.type.name() + " " +
                 Objects.requireNonNullElse(server.failure, "called Shutdown before Ready") +
                 runner.causeOf(server)));
@@ -148,7 +148,7 @@ final class Supervisor
         {
             final CodedException failure = pool.build.handle((none, ex) -> CodedException.of(ex.getCause())).join();
             pool.build = null;
-            pool.onFailure(nowNs);
+            pool.onFailure(nowNs, nowNs);
             if (pool.failures >= ServerPool.FAILURES_MAX)
             {
                 pool.endTrial(failure);

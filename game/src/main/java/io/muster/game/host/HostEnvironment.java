@@ -41,21 +41,6 @@ public record HostEnvironment(
 {
     private static final int EVENT_RING_BYTES = 64 << 10;
 
-    /** Creates the environment of a host without engine servers. */
-    public HostEnvironment(
-        final Function<LinkListener, MasterPort> linkOf,
-        final PlayPort players,
-        final Executor loader,
-        final Supplier<Journal> journals,
-        final StoreChannel store,
-        final SaveChannel saves,
-        final EventSender events,
-        final RandomGenerator secrets,
-        final HostListener reports)
-    {
-        this(linkOf, players, loader, journals, store, saves, events, secrets, reports, EngineServers.none());
-    }
-
     /** Creates the environment of a host without a store, which saves no games. */
     public HostEnvironment(
         final Function<LinkListener, MasterPort> linkOf,
@@ -66,6 +51,6 @@ public record HostEnvironment(
         final HostListener reports)
     {
         this(linkOf, players, loader, journals, new StoreChannel(), new SaveChannel(),
-            new EventSender(0, EVENT_RING_BYTES, () -> 0), secrets, reports);
+            new EventSender(0, EVENT_RING_BYTES, () -> 0), secrets, reports, EngineServers.none(0));
     }
 }

@@ -108,6 +108,7 @@ class EngineGameTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         result | {}                                | ARGUMENTS_INVALID
         result | {'teams': {'2': 1}}               | ARGUMENTS_INVALID
+        result | {'instance': '9', 'teams': {}}    | INSTANCE_ENDED
         result | {'ranks': {'11': 1}}              | ARGUMENTS_INVALID
         result | {'players': {'11': 1.5}}          | ARGUMENTS_INVALID
         result | {'players': {'11': 201}}          | ARGUMENTS_INVALID

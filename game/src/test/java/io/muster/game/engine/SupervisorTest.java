@@ -72,6 +72,18 @@ class SupervisorTest
     }
 
     @Test
+    void shouldReplaceAtOnceTheWarmServersThatAreKilledTogether()
+    {
+        final EngineType hoard = FakeNode.typeOf("hoard", ", 'warm': 4");
+        warm(hoard);
+
+        node.started.forEach((server) -> server.onExit(137, node.nowNs));
+        node.run(1, node::behave);
+
+        assertEquals(RefusalCode.NONE, node.request(hoard).refusal());
+    }
+
+    @Test
     void shouldFailAServerThatIsLateSilentOrTooLarge()
     {
         warm(duel);

@@ -25,7 +25,7 @@ class BlockedStepsTest
     private final FakeMaster master = new FakeMaster();
     private final AgentCommands commands = new AgentCommands(List.of(), settings, new CrashSender(() -> null),
         new VersionReports(new VersionLibrary(List.of()), VersionSource.NONE, true, (failure) -> {}),
-        EngineServers.none());
+        EngineServers.none(0));
     private final BlockedSteps steps =
         new BlockedSteps(new WorkerPool(List.of(channel)), commands, settings.limits.standbyTimeoutNs());
     private long nowNs;

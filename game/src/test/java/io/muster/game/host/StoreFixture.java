@@ -12,6 +12,7 @@ import io.muster.codecs.frame.FrameSchema;
 import io.muster.game.GameType;
 import io.muster.game.Player;
 import io.muster.game.Stage;
+import io.muster.game.engine.EngineServers;
 import io.muster.game.host.FakeWorldNodes.WorldRequest;
 import io.muster.game.journal.Journal;
 import io.muster.game.saved.SaveChannel;
@@ -79,7 +80,7 @@ final class StoreFixture implements MasterPort
             new SavingGame.Type("members", true, games), new ScriptedGame.Type());
         host = new GameHost(settings, types, clock, counters, new HostEnvironment(
             this::join, network, Runnable::run, Journal::off, channel, new SaveChannel(),
-            new EventSender(1, 1 << 16, () -> 0), new Random(1), new RecordingHostListener()));
+            new EventSender(1, 1 << 16, () -> 0), new Random(1), new RecordingHostListener(), EngineServers.none(0)));
         link.onRegistered(1_000);
         if (storeId != 0)
         {

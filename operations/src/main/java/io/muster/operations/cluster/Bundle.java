@@ -54,6 +54,7 @@ public final class Bundle
     private final List<byte[]> definitions = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final PageIndex page;
+    private final boolean hasEngineServers;
 
     /** The fields of an area, as the admin API has them. */
     record AreaFile(
@@ -76,6 +77,7 @@ public final class Bundle
             requireSize(zip.size(), Math.max(Files.size(file), zip.stream().mapToLong(ZipEntry::getSize).sum()));
             page = PageIndex.ofAll(file);
             page.files().keySet().forEach((path) -> requireInside(path.replaceFirst("^muster/\\w+/", "")));
+            hasEngineServers = zip.stream().anyMatch((it) -> it.getName().startsWith(ROOT + "engine-servers/"));
             final boolean hasEdition = zip.getEntry(Editions.FILE) != null;
             final BiConsumer<String, byte[]> reader =
                 isStored ? this::defineStored : (path, bytes) -> define(path, bytes, hasEdition);
@@ -190,6 +192,11 @@ public final class Bundle
     public List<String> warnings()
     {
         return warnings;
+    }
+
+    boolean hasEngineServers()
+    {
+        return hasEngineServers;
     }
 
     /** Returns the files of the page and of the builds that lie outside the bundle. */

@@ -183,7 +183,8 @@ final class VersionChanges
         final boolean isForced = change.path("force").asBoolean();
         final ReleaseReview planned = reviewOf(name, change);
         return new OperationPlan(OperationRequest.of(OperationKind.DEPLOY, OperationTarget.CLUSTER, reason)
-            .withTimeout(TIMEOUT).withParameters("target=" + name + " share=" + share + auditOf(isForced)),
+            .withTimeout(TIMEOUT.plus(enginesWait(bundle)))
+            .withParameters("target=" + name + " share=" + share + auditOf(isForced)),
             (operation, progress) ->
             {
                 final String current = in("current");
@@ -232,13 +233,13 @@ final class VersionChanges
         try
         {
             stage(name, bundle.definitions());
-            awaitNodes(name, progress);
+            awaitNodes(name, bundle, progress);
             bundle.requireGames(gamesOf(name));
             final byte[] command = bytesOf(release, new byte[0]);
             // A game node may register between the wait and the switch.
             while (!trySend(command))
             {
-                awaitNodes(name, progress);
+                awaitNodes(name, bundle, progress);
             }
             return name;
         }
@@ -263,10 +264,10 @@ final class VersionChanges
         while (offset < definitions.length);
     }
 
-    private void awaitNodes(final String name, final OperationProgress progress)
+    private void awaitNodes(final String name, final Bundle bundle, final OperationProgress progress)
     {
         final ObjectNode row = Cluster.arguments();
-        final boolean isSettled = Await.within(LOAD_MS, () ->
+        final boolean isSettled = Await.within(LOAD_MS + enginesWait(bundle).toMillis(), () ->
         {
             try
             {
@@ -285,6 +286,12 @@ final class VersionChanges
             throw ErrorCode.VERSION_NOT_LOADED.exception(awaited(row) + ": " + (hasFailed(row) ?
                 row.path("failure").asText().replaceFirst("^M\\d+ ", "") : "it has not loaded " + name + " in time"));
         }
+    }
+
+    /** Each node must also fetch the builds, and wait for the start of a server. */
+    private static Duration enginesWait(final Bundle bundle)
+    {
+        return Duration.ofMinutes(bundle.hasEngineServers() ? 13 : 0);
     }
 
     private static boolean hasFailed(final ObjectNode row)

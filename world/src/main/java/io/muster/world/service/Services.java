@@ -144,6 +144,11 @@ public final class Services
     /** The game node repeats a call until it has an outcome, so an outage gets no reply. */
     public void on(final CallForEngineDecoder packet)
     {
+        if (!parts.outbox.rules().has(Capability.ENGINE_SERVERS))
+        {
+            // This node has just started, and does not know the feature level yet.
+            return;
+        }
         final int nodeId = packet.nodeId();
         final long requestId = packet.requestId();
         call(Math.max(0, packet.accountId()), packet.method(), packet.arguments(), packet.keyHash())

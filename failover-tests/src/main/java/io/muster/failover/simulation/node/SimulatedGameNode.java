@@ -7,6 +7,7 @@ import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.game.GameType;
 import io.muster.game.call.ServiceTools;
 import io.muster.game.engine.EngineLink;
+import io.muster.game.engine.EngineServers;
 import io.muster.game.host.GameAgent;
 import io.muster.game.host.GameHost;
 import io.muster.game.host.GameSettings;
@@ -134,7 +135,8 @@ public final class SimulatedGameNode extends SimulatedNode
         host = new GameHost(settings, types, library, source, schedule()::nowNs, counters, new HostEnvironment(
             (listener) -> new SimulatedMasterPort(this, listener), packets, Runnable::run, Journal::off, channel,
             saveChannel, new EventSender(nodeId(), settings.eventRingBytes, this::epochMs),
-            new Random(nodeId() + epochMs()), new GameFailureReports()), ServiceTools.inline(nodeId(), services));
+            new Random(nodeId() + epochMs()), new GameFailureReports(), EngineServers.none(nodeId())),
+            ServiceTools.inline(nodeId(), services));
         host.workers().forEach((worker) -> worker.join(local));
         host.workers().forEach((worker) -> worker.watchPorts(closedPorts::contains));
     }

@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.service;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.failover.simulation.log.SimulatedMember;
 import io.muster.failover.simulation.node.SimulatedGameNode;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.node.SimulatedWorldNode;
@@ -33,6 +34,8 @@ class EngineCallScenarioTest
             .filter((id) -> id != 0).findFirst().orElseThrow();
         final SimulatedGameNode game = (SimulatedGameNode)nodesOf(world, SimulatedGameNode.class).get(0);
         final List<SimulatedNode> worldNodes = nodesOf(world, SimulatedWorldNode.class);
+        // A new cluster has no services until the first offer of a game node.
+        world.run(1_000);
 
         final List<CompletableFuture<ObjectNode>> replies = new ArrayList<>();
         for (int i = 0; i < 2 * KEYS; i++)
@@ -48,7 +51,9 @@ class EngineCallScenarioTest
             }
             if (i == KEYS / 2)
             {
-                world.cluster().restart(world.cluster().leader());
+                final SimulatedMember leader = world.cluster().leader();
+                leader.kill();
+                world.cluster().restartLater(leader);
             }
         }
         world.await(ServiceFeature.CALL_ONCE, 120_000, game.engines()::isSettled, "a call has no outcome");
