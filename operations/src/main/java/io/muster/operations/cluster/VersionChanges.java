@@ -288,10 +288,10 @@ final class VersionChanges
         }
     }
 
-    /** Each node must also fetch the builds, and wait for the start of a server. */
+    /** Each node must also fetch the builds, and start a server. The masters give up after ten minutes. */
     private static Duration enginesWait(final Bundle bundle)
     {
-        return Duration.ofMinutes(bundle.hasEngineServers() ? 13 : 0);
+        return Duration.ofMinutes(bundle.hasEngineServers() ? 7 : 0);
     }
 
     private static boolean hasFailed(final ObjectNode row)
