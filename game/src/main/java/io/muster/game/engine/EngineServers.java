@@ -152,14 +152,15 @@ public final class EngineServers implements AutoCloseable
     public StatusPage addTo(final StatusPage page)
     {
         return page.command("/engine-servers", (request) -> describe(request.parameters().get("server")))
-            .metrics((text) ->
-        {
-            final MetricsText.Metric servers = text.metric("muster_game_engine_servers", "engine servers by state");
-            Stream.of(ServerState.values())
-                .forEach((it) -> servers.add(counts.getOrDefault(it, 0L), "state", it.word()));
-            text.metric("muster_game_engine_ports", "ports of game.enginePorts").add(settings.ports().size());
-            text.metric("muster_game_engine_failures_total", "engine servers that have failed").add(failures);
-        });
+            .metrics(this::writeMetrics);
+    }
+
+    private void writeMetrics(final MetricsText text)
+    {
+        final MetricsText.Metric servers = text.metric("muster_game_engine_servers", "engine servers by state");
+        Stream.of(ServerState.values()).forEach((it) -> servers.add(counts.getOrDefault(it, 0L), "state", it.word()));
+        text.metric("muster_game_engine_ports", "ports of game.enginePorts").add(settings.ports().size());
+        text.metric("muster_game_engine_failures_total", "engine servers that have failed").add(failures);
     }
 
     private PageReply describe(final String nameOrNull)

@@ -54,6 +54,7 @@ final class SdkPort implements AutoCloseable
     private final AtomicInteger connections = new AtomicInteger();
     private final BiFunction<String, JsonNode, CompletableFuture<ObjectNode>> routes;
     private final HttpServer server;
+    private CompletableFuture<?> lastPing = CompletableFuture.completedFuture(null);
 
     /** A stream of GameServer. A stream whose reader is behind skips states. */
     private static final class Watch
@@ -130,12 +131,20 @@ final class SdkPort implements AutoCloseable
         }
         else if (isGrpc && route.equals(HEALTH))
         {
-            request.handler((ping) -> routes.apply(HEALTH, JSON.createObjectNode()))
-                .endHandler((ended) -> reply(request, true, JSON.createObjectNode()));
+            request.handler((ping) -> onPing()).endHandler((ended) -> reply(request, true, JSON.createObjectNode()));
         }
         else
         {
             receive(request, isGrpc, route);
+        }
+    }
+
+    /** A stream has no replies that would slow its sender down, so the pings that overtake the last are dropped. */
+    private void onPing()
+    {
+        if (lastPing.isDone())
+        {
+            lastPing = routes.apply(HEALTH, JSON.createObjectNode());
         }
     }
 

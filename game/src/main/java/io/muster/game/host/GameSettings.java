@@ -56,7 +56,7 @@ public final class GameSettings
         final int outputBytesMax = (int)settings.bytes("game.outputsMax", "128k", "16k", "1m",
             "unacknowledged outputs of a player; a player with more loses its seat");
         final int detachedOutputBytesMax = (int)settings.bytes("game.detachedOutputsMax", "32k", "8k", "1m",
-            "the same for a disconnected player");
+            "as game.outputsMax, for a disconnected player");
         final long bufferBytesMax = settings.bytes("game.bufferMax", "0", "0", "1024g",
             "memory for outputs and inputs of all players; when it is short, new instances are rejected and " +
             "disconnected players lose their seats first; 0: a quarter of the heap");

@@ -1,7 +1,6 @@
 package io.muster.server.project;
 
 import io.muster.game.engine.EngineFile;
-import java.nio.file.FileSystemLoopException;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.StrayFiles;
