@@ -3,6 +3,7 @@ package io.muster.game.engine;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.version.PageContent;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -80,7 +81,8 @@ public final class BuildCache
         final String bytes = Files.size(content) < SCRIPT_BYTES_MAX ? Files.readString(content, ISO_8859_1) : "";
         if (WINDOWS_SCRIPT.matcher(bytes).lookingAt() && !bytes.contains("\0"))
         {
-            Files.writeString(target, bytes.substring(bytes.indexOf("#!")).replace("\r\n", "\n"), ISO_8859_1);
+            final String script = bytes.substring(bytes.indexOf("#!")).replace("\r\n", "\n");
+            Files.copy(new ByteArrayInputStream(script.getBytes(ISO_8859_1)), target);
             return;
         }
         Files.copy(content, target);
