@@ -19,7 +19,8 @@ final class BannedTexts
     private static final String MAIN = ".*/src/main/java/.*";
     /** The product, without the classes that write only temporary files or files of the build. */
     private static final String STORES = "(?!benchmarks|failover-tests)(?!.*/(DurableFiles|Preflight|ClassCache|" +
-        "MasterMemory|JarVersion|ReplicaFiles|Checkpoints|JournalCopies|GzipCopies|VersionPages)\\.java)" + MAIN;
+        "MasterMemory|JarVersion|ReplicaFiles|Checkpoints|JournalCopies|GzipCopies|VersionPages|BuildCache)\\.java)" +
+        MAIN;
     private static final String TEST = ".*/src/test/java/.*";
     private static final String QUICK_TEST = TEST + "Test\\.java";
     private static final String ANY = ".*";
