@@ -37,13 +37,11 @@ import java.util.stream.Stream;
         "6:an operation had another result than requested"
     },
     footer = {
+        "  ./muster new my-game              create a game with its page",
+        "  ./muster dev my-game              run it, and rebuild it when you save",
+        "  ./muster serve my-game            run it as a production server",
+        "  ./muster deploy my-game           release a new version, while people play",
         "  ./muster demo                     three masters, 200 players, and a killed leader",
-        "  ./muster up                       start a cluster in the background",
-        "  ./muster bots --players 50        run simulated players against it",
-        "  ./muster status                   show the leader, and the state of all nodes",
-        "  ./muster find instances           search running instances",
-        "  ./muster down                     stop the cluster",
-        "  ./muster replay data/master-0     step through its recorded log",
         "  ./muster help demo                describe a command"
     })
 public final class Muster implements Runnable

@@ -13,16 +13,17 @@ import java.util.stream.Stream;
 /** A section of {@code ./muster --help}: the commands that one kind of user needs, in the order of their use. */
 public enum CommandGroup
 {
-    AUTHORS("Make a game", "new dev generate bots crashes replay log update"),
-    RELEASES("Release a game", "deploy versions rollback config"),
+    FIRST("The commands that most people need",
+        "new dev serve deploy versions rollback status crashes account bots backup restore"),
+    AUTHORS("Make a game", "generate config replay log update"),
     TRIALS("Try Muster on this machine", "demo up down realm cache-classes"),
-    PROCESSES("Run a server, or a process of a cluster", "serve node join admin host leave"),
-    WATCHING("Watch a cluster", "status top find nodes instances engines events operations operation audit"),
+    PROCESSES("Run a process of a cluster", "node join admin host leave"),
+    WATCHING("Watch a cluster", "top find nodes instances engines events operations operation audit"),
     CHANGES("Change a cluster",
         "settings start stop restart drain move promote demote replace roll upgrade token"),
-    STORAGE("Keep the data", "backup restore snapshot store"),
+    STORAGE("Keep the data", "snapshot store"),
     LIVE_GAMES("Manage live games", "queue match area leaderboard asset services call work close-instance"),
-    SUPPORT("Support and moderate players", "account users kick guild chat reports notify"),
+    SUPPORT("Support and moderate players", "users kick guild chat reports notify"),
     DEVELOPERS("Test Muster itself", "bench drill simulate record"),
     /** Also has each command that no group names, such as that of a further module. */
     OTHER("Other commands", "completion help");

@@ -54,7 +54,8 @@ class DocumentedCommandsTest
             .filter((name) -> CommandGroup.of(name) == CommandGroup.OTHER).sorted().toList(), "see CommandGroup");
         final String help = PARSER.getUsageMessage();
         PARSER.getSubcommands().keySet().forEach((name) -> assertTrue(help.contains("\n  " + name + " "), name));
-        assertTrue(help.matches("(?s).*\nMake a game:\n  new [^\n]*\n.*\nOther commands:\n  completion .*"), help);
+        assertTrue(help.matches("(?s).*\nThe commands that most people need:\n  new [^\n]*\n.*" +
+            "\nOther commands:\n  completion .*"), help);
     }
 
     private static Stream<String> unknownExamples(final CommandLine command)

@@ -52,6 +52,12 @@ class SettingsPageTest
         "node.idleMax", "`50ms` if compact, else `500us`",
         "game.dumpDir", "the temporary directory");
 
+    private static final String COMMON = """
+        server.domain session.host session.playerHost session.webSocketPort session.tlsKeyFile session.trustedProxies
+        session.connectionsMax master.strict master.grace master.usersMax game.workers game.durable game.enginePorts
+        store.url accounts.url accounts.issuers accounts.steam.appId mail.url mail.from server.diskMax
+        server.backupInterval admin.backupDir server.alertWebhook server.alertMail events.webhook.url""";
+
     private static final String INTRODUCTION = """
         # Settings
 
@@ -94,6 +100,12 @@ class SettingsPageTest
         addRows(readers, "serve, dev", settingsOfServer());
 
         final StringBuilder page = new StringBuilder(INTRODUCTION);
+        page.append("\n## The settings that most servers need\n\n| setting | meaning |\n|---|---|\n");
+        for (final String name : COMMON.split("\\s+"))
+        {
+            final Row row = readers.keySet().stream().filter((it) -> it.name().equals(name)).findFirst().orElseThrow();
+            page.append("| `").append(name).append("` | ").append(row.meaning()).append(" |\n");
+        }
         String group = "";
         for (final Row row : readers.keySet().stream().sorted(Comparator.comparing(Row::name)).toList())
         {
