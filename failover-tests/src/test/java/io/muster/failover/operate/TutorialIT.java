@@ -84,7 +84,8 @@ class TutorialIT
     {
         if (Boolean.getBoolean("screenshots"))
         {
-            tab.page.keyboard().press("ArrowLeft", new Keyboard.PressOptions().setDelay(2_200));
+            tab.page.keyboard().press("ArrowLeft", new Keyboard.PressOptions().setDelay(800));
+            tab.page.waitForTimeout(1_200);
             tab.page.locator("canvas").screenshot(
                 new Locator.ScreenshotOptions().setPath(DevProject.ROOT.resolve("docs/img/tutorial.png")));
         }

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,7 +21,7 @@ final class OutputTail
     private static final int KEPT_BYTES = 32 << 10;
     /** The size of a pipe. With the pause it limits the rate, so a server that floods only slows itself down. */
     private static final int READ_BYTES = 64 << 10;
-    private static final long PAUSE_MS = 10;
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
     /** In each second. The other lines are only kept. */
     private static final int LOGGED_LINES_MAX = 200;
     private static final int LINE_BYTES_MAX = 2_000;
@@ -49,10 +50,10 @@ final class OutputTail
             {
                 keep(bytes, length);
                 log(bytes, length);
-                Thread.sleep(PAUSE_MS);
+                LockSupport.parkNanos(PAUSE_NS);
             }
         }
-        catch (final IOException | InterruptedException closed)
+        catch (final IOException closed)
         {
             // The process has ended.
         }
