@@ -58,7 +58,9 @@ final class BannedTexts
             "\\b(FileOutputStream|FileWriter|renameTo)\\b|\\bwriteValue\\([^;]*\\btoFile\\(",
             "DurableFiles, so that the file survives a power cut").with("File", "renameTo"),
         // Editions opens only the resources of a class loader. The library of AcmeTransport prescribes its client.
-        ban("(?!.*/(AcmeTransport|HttpCaller|Editions)\\.java)" + MAIN, "\\bopenConnection\\(|\\bjava\\.net\\.http\\b",
+        // StandInServer is a program of its own, and has only the JDK.
+        ban("(?!.*/(AcmeTransport|HttpCaller|Editions|StandInServer)\\.java)" + MAIN,
+            "\\bopenConnection\\(|\\bjava\\.net\\.http\\b",
             "HttpCaller, the one HTTP client").with("openConnection", "java.net.http"),
         ban(TEST + "(?<!Smoke.java)", "\\bThread\\s*(\\.|::)\\s*sleep\\b", "an awaited condition with a deadline")
             .with("sleep"),

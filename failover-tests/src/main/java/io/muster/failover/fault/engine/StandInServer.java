@@ -12,6 +12,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -22,7 +24,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 public final class StandInServer
 {
-    private static final long HEALTH_MS = 500;
+    private static final long HEALTH_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int CRASH_STATUS = 3;
 
     private StandInServer()
@@ -30,7 +32,7 @@ public final class StandInServer
     }
 
     /** @param args the port; and optionally a vice, with a file from whose creation on new servers have that vice. */
-    public static void main(final String[] args) throws IOException, InterruptedException
+    public static void main(final String[] args) throws IOException
     {
         final String vice = args.length > 2 && Files.exists(Path.of(args[2])) ? args[1] : "";
         System.out.println("the variables are " + new TreeSet<>(System.getenv().keySet()));
@@ -52,7 +54,7 @@ public final class StandInServer
         while (!vice.equals("hang"))
         {
             request("/health", "{}");
-            Thread.sleep(HEALTH_MS);
+            LockSupport.parkNanos(HEALTH_NS);
         }
     }
 
