@@ -5027,7 +5027,7 @@
         <field name="startTimeoutMs" id="3" type="int32"/>
         <field name="seatsMin" id="4" type="uint8"/>
         <field name="seatsMax" id="5" type="uint8"/>
-        <field name="edition" id="100" type="uint8" sinceVersion="7" description="The edition of the game, or 0"/>
+        <field name="edition" id="100" type="uint8" sinceVersion="7" description="The edition of the game, or 0; plus 128 for an engine server"/>
     </sbe:message>
     <sbe:message name="VersionLoaded" id="975" semanticType="game>master" sinceVersion="6" description="The node can run a version, or has failed to load it. A later message replaces an earlier one">
         <field name="version" id="1" type="Keyword"/>

@@ -19,7 +19,8 @@ class LibrariesTest
     void shouldListTheLibrariesOfAGameNode()
     {
         final SortedSet<String> resolved = NodeProgram.artifacts(System.getProperty(CLASS_PATH));
-        resolved.removeIf((name) -> name.matches("junit-.*|opentest4j|apiguardian-api"));
+        // Only the compiler needs the annotations of Vert.x.
+        resolved.removeIf((name) -> name.matches("junit-.*|opentest4j|apiguardian-api|vertx-codegen-.*"));
 
         assertEquals(resolved, NodeProgram.of("game").libraries());
     }

@@ -6,6 +6,7 @@ import io.muster.codecs.DeclareGameTypeEncoder;
 import io.muster.codecs.DefineAssetEncoder;
 import io.muster.codecs.DefineLeaderboardEncoder;
 import io.muster.codecs.DescribeGameEncoder;
+import io.muster.codecs.EngineMark;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -60,7 +61,7 @@ public final class Declarations
             .types(type instanceof TypedGameType<?, ?> typed ? typed.shape().hash() : 0)
             .putGameType(GameTypes.bytesOf(type.name()), 0).startTimeoutMs(type.startTimeoutMs())
             .seatsMin((short)type.seatsMin()).seatsMax((short)type.seatsMax())
-            .edition((short)EngineType.editionOf(type));
+            .edition((short)(EngineType.editionOf(type) | (type instanceof EngineType ? EngineMark.BIT : 0)));
         return bytesOf(message.buffer(), message.limit());
     }
 

@@ -1,6 +1,7 @@
 package io.muster.master.engine.seat;
 
 import io.muster.codecs.ArrivalKind;
+import io.muster.codecs.EngineMark;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.seat.Causes;
@@ -10,6 +11,7 @@ import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.RoomDirectory;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.GameEvents;
@@ -20,6 +22,7 @@ import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.operation.OperationDirectory;
 import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.engine.slab.Slab;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -50,6 +53,7 @@ public final class SeatAssigner implements Feature
     private final UserDirectory users;
     private final InstanceDirectory instances;
     private final RoomDirectory rooms;
+    private final VersionDirectory versions;
     private final OperationDirectory operations;
     private final FeatureLevel level;
     private final LogClock clock;
@@ -73,6 +77,7 @@ public final class SeatAssigner implements Feature
         this.operations = operations;
         this.clock = clock;
         rooms = directories.rooms();
+        versions = directories.versions();
         level = directories.settings().level();
         this.fences = fences;
         nodes = directories.nodes();
@@ -424,6 +429,13 @@ public final class SeatAssigner implements Feature
         }
     }
 
+    /** An engine server learns of its last leaver after the master, and its result may be under way. */
+    private boolean mayReportLater(final int instance)
+    {
+        final int game = instances.versions().gameOf(instance);
+        return game != Slab.NONE && (versions.ofGame(game, VersionDirectory.EDITION) & EngineMark.BIT) != 0;
+    }
+
     private void free(final int user, final int instance)
     {
         leave(user, instance);
@@ -432,7 +444,7 @@ public final class SeatAssigner implements Feature
             return;
         }
 
-        if (rooms.spectators(instance) == 0)
+        if (rooms.spectators(instance) == 0 && !mayReportLater(instance))
         {
             gameEvents.stopInstance(instance);
             remove(instance, SeatReason.ABANDONED);

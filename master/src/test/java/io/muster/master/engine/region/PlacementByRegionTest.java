@@ -201,6 +201,20 @@ class PlacementByRegionTest
         assertEquals(expected, fixture.nodesOfInstances().stream().skip(2).map(String::valueOf).findAny().orElse(""));
     }
 
+    @ParameterizedTest
+    @CsvSource({ "1, 0", "129, 1" })
+    void shouldKeepOnlyAnEngineServerForItsResultAfterTheLastLeaver(final short edition, final int instances)
+    {
+        describeOwnJar(edition);
+        describeOwnJar(edition);
+        fixture.create(EU, false);
+        fixture.node(11).send((it) -> it.started(1).accepted(1, 1));
+
+        fixture.node(EU).send((it) -> it.leave(1, 1));
+
+        assertEquals(instances, fixture.nodesOfInstances().size());
+    }
+
     private void describeOwnJar(final short edition)
     {
         final int length = new DescribeGameEncoder().wrapAndApplyHeader(buffer, Short.BYTES, fixture.header)
