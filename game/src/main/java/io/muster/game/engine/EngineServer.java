@@ -41,7 +41,8 @@ final class EngineServer
     /** The sentence about a crash, or null. */
     String failure;
     boolean hasBeenReady;
-    boolean hasHadInstance;
+    /** The instances that this server has had. */
+    int instances;
     /** True if the node has decided to stop this server. */
     boolean isRetired;
     /** True if the server only tries a version, on ports that players cannot reach. */
@@ -111,7 +112,7 @@ final class EngineServer
     void allocate(final EngineGame newGame, final long nowNs)
     {
         game = newGame;
-        hasHadInstance = true;
+        instances++;
         inPlayNs = nowNs;
         annotations.put("agones.dev/last-allocated", Instant.now().toString());
         enter(ServerState.ALLOCATED, nowNs);

@@ -118,6 +118,8 @@ final class SdkRoutes
     private Map<Player, Integer> ranksOf(final JsonNode body, final long nowNs)
     {
         allow(body, "teams", "players", "instance");
+        SdkRefusal.require(server.instances < 2 || body.has("instance"),
+            "this server is used again, so its result must have the id of its instance");
         if (body.has("instance") && !text(body, "instance").equals(Roster.idOf(game().instanceId)))
         {
             throw new SdkRefusal(RefusalCode.INSTANCE_ENDED, "this server has another instance now");

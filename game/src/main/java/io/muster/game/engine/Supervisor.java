@@ -112,7 +112,7 @@ final class Supervisor
         }
         pool.servers.remove(server);
         ports.giveBack(server.ports);
-        if (!server.hasHadInstance && !server.isRetired)
+        if (server.instances == 0 && !server.isRetired)
         {
             pool.onFailure(server.startedNs, nowNs);
             pool.endTrial(ErrorCode.GAME_JAR_UNUSABLE.exception("the engine server " + pool.type.name() + " " +
@@ -121,7 +121,7 @@ final class Supervisor
         }
         failures += server.failure == null ? 0 : 1;
         // A loop would push all other crashes out of the list.
-        if (server.failure != null && (server.hasHadInstance || Integer.bitCount(pool.failures) == 1))
+        if (server.failure != null && (server.instances > 0 || Integer.bitCount(pool.failures) == 1))
         {
             runner.reportCrash(server);
         }

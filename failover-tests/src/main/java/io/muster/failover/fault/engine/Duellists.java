@@ -50,6 +50,7 @@ final class Duellists implements AutoCloseable
         /** From the check of the pass, and from the server's own state. */
         JsonNode checked;
         String server;
+        long instanceId;
         SeatReason closed;
         /** Results and calls that must be stored, and those that may be. */
         int results;
@@ -130,11 +131,12 @@ final class Duellists implements AutoCloseable
             it.checked = ask(it, "/muster/check", "{'pass': '" + it.address.path("pass").asText() + "'}");
             final JsonNode meta = ask(it, "/gameserver", "").path("object_meta");
             it.server = meta.path("name").asText();
-            final long instanceId = it.player.instanceId();
+            it.instanceId = it.player.instanceId();
             if (it.checked.path("account").asLong() != it.player.account().id() ||
-                instancesByServer.computeIfAbsent(meta.path("uid").asText(), (uid) -> instanceId) != instanceId)
+                instancesByServer.computeIfAbsent(meta.path("uid").asText(), (uid) -> it.instanceId) != it.instanceId)
             {
-                violations.accept("the server " + meta + " is not that of instance " + instanceId + ": " + it.checked);
+                violations.accept("the server " + meta + " is not that of instance " + it.instanceId + ": " +
+                    it.checked);
             }
         }
     }
@@ -154,7 +156,8 @@ final class Duellists implements AutoCloseable
         for (final Duellist it : all.stream().filter((it) -> it.closed == null).toList())
         {
             it.resultsSent++;
-            it.results += ask(it, "/muster/result", "{'teams': {'1': 1, '2': 2}}").has("isRepeat") ? 1 : 0;
+            final String result = "{'teams': {'1': 1, '2': 2}, 'instance': " + it.instanceId + "}";
+            it.results += ask(it, "/muster/result", result).has("isRepeat") ? 1 : 0;
         }
     }
 

@@ -170,7 +170,8 @@ public final class EngineKills implements StoreFault
         {
             players.match(pair, EngineProject.DUEL);
             addressNs[i] = first.addressNs - first.matchedNs;
-            players.ask(first, "/muster/result", "{'teams': {'1': 0, '2': 0}}");
+            players.ask(first, "/muster/result", "{'teams': {'1': 0, '2': 0}, 'instance': " +
+                first.player.instanceId() + "}");
             players.ask(first, "/ready", "{}");
             players.await("the duel ends", () -> pair.stream().allMatch((it) -> it.closed != null));
             players.match(pair, EngineProject.PLAIN);
