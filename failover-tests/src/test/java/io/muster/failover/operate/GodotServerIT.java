@@ -1,5 +1,6 @@
 package io.muster.failover.operate;
 
+import io.muster.console.local.LocalAdminApi;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.sdk.GodotProject;
 import io.muster.node.Await;
@@ -82,10 +83,15 @@ class GodotServerIT
             " --json --data " + data)).results()).map((found) -> found.group(1)).sorted().toList());
     }
 
-    private static void look(final Operator operator)
+    private static void look(final Operator operator) throws IOException
     {
         Await.until(Operator.COMMAND_S, () -> operator.run("engines"),
             () -> operator.run("engines").matches("(?s).* ready .* MiB.*"));
         assertEquals("No crash is listed.", operator.run("crashes").strip());
+        try (Chromium browser = new Chromium(); ConsoleTab tab = browser.open(LocalAdminApi.url(operator.data())))
+        {
+            tab.signIn(Files.readString(LocalAdminApi.tokenFile(operator.data())).strip()).open("engines")
+                .click("tr:has-text('ready') .row-link").expect(".tail", "Ready on port").check("engines");
+        }
     }
 }
