@@ -35,7 +35,7 @@ func _draw() -> void:
 	draw_circle(coin, 8, Color.GOLD)
 	for seat in places.size():
 		draw_circle(places[seat], 16, COLOURS[seat])
-		draw_string(ThemeDB.fallback_font, places[seat] + Vector2(-5, 6), str(points[seat]), 0, -1, 16, Color.BLACK)
+		draw_char(ThemeDB.fallback_font, places[seat] + Vector2(-5, 6), str(points[seat]), 16, Color.BLACK)
 
 
 @rpc("any_peer", "unreliable_ordered")

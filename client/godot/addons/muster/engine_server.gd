@@ -152,7 +152,8 @@ func _post(path: String, body := {}) -> Reply:
 			var is_ok: bool = response[1] == HTTPClient.RESPONSE_OK
 			reply.error = "" if is_ok else json.code
 			reply.message = "" if is_ok else json.message
-			reply.value = json if is_ok else null
+			if is_ok:
+				reply.value = json
 			if is_ok and json.has("seat"):
 				json.merge({seat = int(json.seat), team = int(json.team)}, true)
 			break

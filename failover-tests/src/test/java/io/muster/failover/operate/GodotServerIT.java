@@ -39,7 +39,7 @@ class GodotServerIT
             // The servers run in a project that Godot has never imported.
             final Path clients = Files.createDirectories(folder.resolve("clients"));
             project.succeed(List.of("cp", "-r", "my-game/godot", "clients"));
-            GodotProject.prepare(clients);
+            assertEquals("", GodotProject.prepare(clients).run("check", "test").err());
 
             project.start("my-game");
             project.await("Ready on port", 2);
