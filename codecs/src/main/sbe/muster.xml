@@ -5305,10 +5305,12 @@
         <field name="version" id="1" type="Keyword"/>
         <field name="gameType" id="2" type="GameType"/>
         <field name="supply" id="3" type="ServerSupply"/>
+        <field name="startsMax" id="4" type="int32" description="The instances that can still get a server, including those that wait for one; -1 withdraws the report"/>
     </sbe:message>
-    <sbe:message name="SupplyRecord" id="1111" semanticType="master>master" sinceVersion="7" description="The last ReportSupply of a node for a game, unless it is READY">
+    <sbe:message name="SupplyRecord" id="1111" semanticType="master>master" sinceVersion="7" description="The last ReportSupply of a node for a game">
         <field name="recordId" id="1" type="int64" description="A hash of the node, the version and the game type"/>
         <field name="nodeId" id="2" type="int64"/>
+        <field name="startsMax" id="4" type="int32"/>
         <field name="supply" id="3" type="ServerSupply"/>
     </sbe:message>
     <sbe:message name="CallForEngine" id="1112" semanticType="game>world" sinceVersion="7" description="Calls a method of a service for an engine server, as a backend does. A repeat gets the first reply">

@@ -47,13 +47,13 @@ public final class EngineLink
     private final Map<Long, PendingCall> pending = new LinkedHashMap<>();
     private final Queue<CompletableFuture<Void>> confirmations = new ConcurrentLinkedQueue<>();
     private final AtomicInteger openCalls = new AtomicInteger();
-    private final Map<GameVersion, ServerSupply> reported = new HashMap<>();
+    private final Map<GameVersion, Supply> reported = new HashMap<>();
     private final SlotTable worldNodes = new SlotTable();
     private final int nodeId;
     private final Runnable wake;
 
-    private volatile Map<GameVersion, ServerSupply> supplies = Map.of();
-    private Map<GameVersion, ServerSupply> handled = supplies;
+    private volatile Map<GameVersion, Supply> supplies = Map.of();
+    private Map<GameVersion, Supply> handled = supplies;
     private volatile int linksLost;
     private boolean isKnownToMaster;
     private long dueNs;
@@ -61,6 +61,12 @@ public final class EngineLink
 
     record GameVersion(String game, long version)
     {
+    }
+
+    /** @param startsMax the instances that can still get a server, including those that wait. */
+    record Supply(ServerSupply state, int startsMax)
+    {
+        static final Supply WITHDRAWN = new Supply(ServerSupply.READY, -1);
     }
 
     private static final class PendingCall
@@ -79,8 +85,8 @@ public final class EngineLink
         this.wake = wake;
     }
 
-    /** Thread-safe. @param next lacks the games that have a server ready. */
-    void setSupplies(final Map<GameVersion, ServerSupply> next)
+    /** Thread-safe. */
+    void setSupplies(final Map<GameVersion, Supply> next)
     {
         if (!next.equals(supplies))
         {
@@ -111,15 +117,16 @@ public final class EngineLink
     /** Sends the changes of the supply. Returns false if the link has no room. */
     public boolean report(final Predicate<DirectBuffer> master)
     {
-        final Map<GameVersion, ServerSupply> next = supplies;
+        final Map<GameVersion, Supply> next = supplies;
         for (final GameVersion game : Stream.concat(reported.keySet().stream(), next.keySet().stream()).toList())
         {
-            if (reported.get(game) != next.get(game))
+            final Supply supply = next.getOrDefault(game, Supply.WITHDRAWN);
+            if (!supply.equals(reported.getOrDefault(game, Supply.WITHDRAWN)))
             {
                 final ReportSupplyEncoder command = new ReportSupplyEncoder()
                     .wrapAndApplyHeader(new ExpandableArrayBuffer(), 0, new MessageHeaderEncoder())
                     .version(game.version)
-                    .putGameType(GameTypes.bytesOf(game.game), 0).supply(next.getOrDefault(game, ServerSupply.READY));
+                    .putGameType(GameTypes.bytesOf(game.game), 0).supply(supply.state).startsMax(supply.startsMax);
                 if (!master.test(new UnsafeBuffer(command.buffer(), 0, command.limit())))
                 {
                     return false;

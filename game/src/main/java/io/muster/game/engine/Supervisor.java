@@ -245,15 +245,22 @@ final class Supervisor
         return !taken.isEmpty();
     }
 
-    /** Returns the games that have no server ready. */
-    Map<EngineLink.GameVersion, ServerSupply> supplies()
+    Map<EngineLink.GameVersion, EngineLink.Supply> supplies()
     {
-        return pools.values().stream().filter((pool) -> pool.count(ServerState.READY) == 0).collect(Collectors.toMap(
-            (pool) -> new EngineLink.GameVersion(pool.type.name(), pool.type.version), this::supplyOf));
+        // The warm servers of any game make room for an instance.
+        final int unused = ports.freeCount() + servers().filter((it) -> it.isSpare() || it.state.isEnding())
+            .mapToInt((it) -> it.isProbe ? 0 : it.ports.size()).sum();
+        return pools.values().stream().collect(Collectors.toMap(
+            (pool) -> new EngineLink.GameVersion(pool.type.name(), pool.type.version),
+            (pool) -> new EngineLink.Supply(supplyOf(pool), unused / pool.type.file.portCount())));
     }
 
     private ServerSupply supplyOf(final ServerPool pool)
     {
+        if (pool.count(ServerState.READY) > 0)
+        {
+            return ServerSupply.READY;
+        }
         final boolean mayGetServer = hasOrGetsPorts(pool) || pool.urgentLack() < 0;
         final boolean isFailing = pool.failures >= ServerPool.FAILURES_MAX;
         return mayGetServer && !isFailing ? ServerSupply.STARTING : ServerSupply.NONE;

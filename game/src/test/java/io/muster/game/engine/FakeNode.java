@@ -65,8 +65,12 @@ final class FakeNode implements ServerRunner
 
     ServerSupply supplyOf(final EngineType type)
     {
-        return supervisor.supplies()
-            .getOrDefault(new EngineLink.GameVersion(type.name(), type.version), ServerSupply.READY);
+        return reportOf(type).state();
+    }
+
+    EngineLink.Supply reportOf(final EngineType type)
+    {
+        return supervisor.supplies().get(new EngineLink.GameVersion(type.name(), type.version));
     }
 
     @Override

@@ -35,7 +35,7 @@ class SupervisorTest
 
         for (int i = 0; i < 4; i++)
         {
-            assertEquals(ServerSupply.READY, node.supplyOf(duel));
+            assertEquals(new EngineLink.Supply(ServerSupply.READY, 4 - i), node.reportOf(duel));
             assertEquals(RefusalCode.NONE, node.request(duel).refusal());
             node.run(1, node::behave);
         }

@@ -476,10 +476,10 @@ public final class BatchBuilder
         return add(changeCapacity.encodedLength());
     }
 
-    public BatchBuilder reportSupply(final String game, final ServerSupply supply)
+    public BatchBuilder reportSupply(final String game, final ServerSupply supply, final int startsMax)
     {
         return add(new ReportSupplyEncoder().wrapAndApplyHeader(buffer, room(), header).version(Keyword.NONE)
-            .gameType(game).supply(supply).encodedLength());
+            .gameType(game).supply(supply).startsMax(startsMax).encodedLength());
     }
 
     /** Adds a declaration of attributes and tags: {@code map:word}, {@code rating:number}, {@code #ranked}. */

@@ -321,6 +321,11 @@ public final class Node
         return startingCount < STARTING_MAX || isOfSchema1();
     }
 
+    int startingCount()
+    {
+        return startingCount;
+    }
+
     void addStarting(final int change)
     {
         startingCount += change;

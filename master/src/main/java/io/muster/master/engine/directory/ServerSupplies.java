@@ -16,12 +16,12 @@ import java.util.List;
 
 import static io.muster.master.engine.slab.Slab.NONE;
 
-/** The games for which a game node has no engine server ready. Placement prefers the other nodes. */
+/** The engine servers that each game node has for new instances. Placement prefers the nodes with a ready server. */
 public final class ServerSupplies
 {
     /** A further report is ignored, and its node refuses the instances that it cannot start. */
     private static final int SUPPLIES_MAX = 8_192;
-    private static final ServerSupply[] BY_VALUE = { ServerSupply.READY, ServerSupply.STARTING, ServerSupply.NONE };
+    private static final Outlook[] BY_SUPPLY = { Outlook.READY, Outlook.SLOW, Outlook.NONE };
 
     private static final TableDefinition SUPPLIES =
         new TableDefinition("supplies", SupplyRecordDecoder.TEMPLATE_ID, SupplyRecordDecoder.BLOCK_LENGTH)
@@ -30,11 +30,24 @@ public final class ServerSupplies
         .firstLevel(Capability.ENGINE_SERVERS.level());
     private static final Field ID = SUPPLIES.id("id", SupplyRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field NODE = SUPPLIES.number("node", SupplyRecordDecoder.nodeIdEncodingOffset(), Long.BYTES);
+    private static final Field STARTS_MAX =
+        SUPPLIES.number("starts", SupplyRecordDecoder.startsMaxEncodingOffset(), Integer.BYTES);
     private static final Field SUPPLY =
         SUPPLIES.words("supply", SupplyRecordDecoder.supplyEncodingOffset(), List.of("ready", "starting", "none"));
 
     private final Table table;
     private final Slab slab;
+
+    /** What a new instance can expect of a node, the best first. */
+    public enum Outlook
+    {
+        READY,
+        /** The instance waits for the start of its server. */
+        SLOW,
+        /** The instances that are starting on the node may take all its ports. */
+        BOOKED,
+        NONE
+    }
 
     ServerSupplies(final Tables tables)
     {
@@ -51,21 +64,29 @@ public final class ServerSupplies
         {
             table.remove(table.find(id));
         }
-        if (command.supply() != ServerSupply.READY && command.supply() != ServerSupply.NULL_VAL && !slab.isFull())
+        if (command.startsMax() >= 0 && command.supply() != ServerSupply.NULL_VAL && !slab.isFull())
         {
             final int record = table.allocate();
             slab.put(record, ID, id);
             slab.put(record, NODE, from.nodeId());
+            slab.put(record, STARTS_MAX, command.startsMax());
             slab.put(record, SUPPLY, command.supplyRaw());
             table.link(record);
         }
     }
 
     /** Returns READY also for a game that is no engine server. */
-    public ServerSupply of(final Node node, final long version, final long typeHead, final long typeTail)
+    public Outlook of(final Node node, final long version, final long typeHead, final long typeTail)
     {
         final int record = slab.count() == 0 ? NONE : table.find(idOf(node, version, typeHead, typeTail));
-        return record == NONE ? ServerSupply.READY : BY_VALUE[(int)slab.get(record, SUPPLY)];
+        if (record == NONE)
+        {
+            return Outlook.READY;
+        }
+        // In a burst, the master places many instances before the node's next report arrives.
+        final Outlook reported = BY_SUPPLY[(int)slab.get(record, SUPPLY)];
+        final boolean isBooked = node.startingCount() >= slab.get(record, STARTS_MAX);
+        return isBooked && reported != Outlook.NONE ? Outlook.BOOKED : reported;
     }
 
     private static long idOf(final Node node, final long version, final long typeHead, final long typeTail)

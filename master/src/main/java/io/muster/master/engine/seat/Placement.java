@@ -1,7 +1,6 @@
 package io.muster.master.engine.seat;
 
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.ServerSupply;
 import io.muster.codecs.VersionState;
 import io.muster.master.engine.directory.ClientTypes;
 import io.muster.master.engine.directory.Directories;
@@ -14,6 +13,7 @@ import io.muster.master.engine.directory.NodeVersions;
 import io.muster.master.engine.directory.RegionDirectory;
 import io.muster.master.engine.directory.SampleDirectory;
 import io.muster.master.engine.directory.ServerSupplies;
+import io.muster.master.engine.directory.ServerSupplies.Outlook;
 import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.operation.OperationDirectory;
@@ -25,7 +25,7 @@ import java.util.function.IntPredicate;
 /**
  * Selects the game node for a new instance: among those that run the game and have capacity, the least loaded one.
  * During a roll those that have restarted come first, because the others would soon end the instance. A node that must
- * first start an engine server comes last.
+ * first start an engine server comes later, and a node whose ports may all be booked comes last.
  * <p>
  * It also selects the version, which must fit all players: the trial if its share is due, or else the current version.
  * A game that is in neither runs the version that the node has in its own jars.
@@ -50,8 +50,8 @@ public final class Placement
     private Node node;
     private int type;
     private int seats;
-    /** True if the node of the last search has no engine server ready. */
-    private boolean isSlow;
+    /** Of the best node of the last search. */
+    private Outlook outlook;
 
     /** @param hasRoomForResults false for a number of instances whose results the feed might lose. */
     public Placement(
@@ -174,9 +174,9 @@ public final class Placement
     private RefusalCode search(final int deployed, final int seatsAsked, final long startedSinceMs)
     {
         RefusalCode refusal = RefusalCode.GAME_TYPE_UNKNOWN;
-        isSlow = false;
+        outlook = Outlook.NONE;
         nodes.seekLeastLoaded(byLoad);
-        while (byLoad.slot() != Slab.NONE && (refusal != RefusalCode.NONE || isSlow))
+        while (byLoad.slot() != Slab.NONE && outlook != Outlook.READY)
         {
             final Node candidate = nodes.at(byLoad.slot());
             if (candidate.isUp() && !candidate.isDraining() && candidate.hasStartedSince(startedSinceMs) &&
@@ -246,14 +246,14 @@ public final class Placement
         {
             return RefusalCode.GAME_NODES_FULL;
         }
-        final ServerSupply supply =
+        final Outlook offered =
             supplies.of(candidate, versions.nameOf(gameOffered), gameTypes.head(type), gameTypes.tail(type));
-        if (supply == ServerSupply.NONE || supply == ServerSupply.STARTING && isSlow)
+        if (offered.compareTo(outlook) >= 0)
         {
             return RefusalCode.GAME_NODES_FULL;
         }
 
-        isSlow = supply == ServerSupply.STARTING;
+        outlook = offered;
         node = candidate;
         game = gameOffered;
         seats = seatsOffered;

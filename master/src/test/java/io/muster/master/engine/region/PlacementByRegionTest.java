@@ -51,15 +51,28 @@ class PlacementByRegionTest
     @Test
     void shouldPreferAReadyEngineServerAndSkipANodeWithoutServers()
     {
-        fixture.node(13).send((it) -> it.reportSupply("arena", ServerSupply.NONE));
-        fixture.node(11).send((it) -> it.reportSupply("arena", ServerSupply.STARTING));
+        fixture.node(13).send((it) -> it.reportSupply("arena", ServerSupply.NONE, 0));
+        fixture.node(11).send((it) -> it.reportSupply("arena", ServerSupply.STARTING, 9));
         fixture.create(ASIA, false);
         // The start of a server is no reason to leave the player's region.
         fixture.create(EU, false);
-        fixture.node(13).send((it) -> it.reportSupply("arena", ServerSupply.READY));
+        fixture.node(13).send((it) -> it.reportSupply("arena", ServerSupply.READY, 9));
         fixture.create(ASIA, false);
 
         assertEquals(List.of(12, 11, 13), fixture.nodesOfInstances());
+    }
+
+    @Test
+    void shouldPlaceABurstOnlyWhereItsEngineServersGetPorts()
+    {
+        fixture.addGameNode(21, EU);
+        fixture.node(11).send((it) -> it.changeCapacity(9).reportSupply("arena", ServerSupply.READY, 1));
+        fixture.node(21).send((it) -> it.changeCapacity(9).reportSupply("arena", ServerSupply.STARTING, 4));
+
+        IntStream.range(0, 6).forEach((i) -> fixture.create(EU, false));
+
+        // Only the node knows if the last room gets a port.
+        assertEquals(List.of(11, 21, 21, 21, 21, 11), fixture.nodesOfInstances());
     }
 
     @Test
