@@ -199,6 +199,12 @@
             <directoryMode>0755</directoryMode>
         </fileSet>
         <fileSet>
+            <directory>${project.build.directory}/site</directory>
+            <outputDirectory>site</outputDirectory>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
+        <fileSet>
             <directory>${project.basedir}/bin</directory>
             <outputDirectory/>
             <fileMode>0755</fileMode>

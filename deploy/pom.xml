@@ -150,6 +150,41 @@
                             </target>
                         </configuration>
                     </execution>
+                    <execution>
+                        <!-- The site takes up to a minute, so tests build it only for the long tests of the packages. -->
+                        <id>site</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target xmlns:if="ant:if" xmlns:unless="ant:unless">
+                                <property name="work" location="${project.build.directory}/site-build"/>
+                                <delete dir="${project.build.directory}/site"/>
+                                <condition property="wantsSite">
+                                    <matches string="${skipTests} ${maven.test.skip} ${long}" pattern="true|packages"/>
+                                </condition>
+                                <condition if:set="wantsSite" property="buildsSite">
+                                    <and>
+                                        <available file="npm" filepath="${env.PATH}"/>
+                                        <available file="doxygen" filepath="${env.PATH}"/>
+                                    </and>
+                                </condition>
+                                <echo if:set="wantsSite" unless:set="buildsSite" level="warning" message="There is no npm or no doxygen, so the archive gets no site."/>
+                                <sequential if:set="buildsSite">
+                                    <copy todir="${work}" overwrite="true">
+                                        <fileset dir="${project.basedir}/site" excludes="node_modules/**"/>
+                                    </copy>
+                                    <exec executable="npm" dir="${work}" failonerror="true">
+                                        <arg line="ci --ignore-scripts --prefer-offline --no-audit --no-fund"/>
+                                    </exec>
+                                    <exec executable="node" dir="${work}" failonerror="true">
+                                        <arg line="build.js ../../.. ../site"/>
+                                    </exec>
+                                </sequential>
+                            </target>
+                        </configuration>
+                    </execution>
                 </executions>
             </plugin>
             <plugin>

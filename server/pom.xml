@@ -72,5 +72,10 @@
             <artifactId>vertx-codegen-api</artifactId>
             <scope>provided</scope>
         </dependency>
+        <dependency>
+            <groupId>io.vertx</groupId>
+            <artifactId>vertx-codegen-json</artifactId>
+            <scope>provided</scope>
+        </dependency>
     </dependencies>
 </project>

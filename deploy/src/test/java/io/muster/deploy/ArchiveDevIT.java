@@ -62,6 +62,9 @@ class ArchiveDevIT
                 final String script = read("http://127.0.0.1:" + ports.adminPort() + "/js/main.js");
                 assertTrue(script.contains("ws://127.0.0.1:") && script.contains("runners"), lines::toString);
                 assertTrue(Files.exists(Path.of(project, "godot/generated/my-game.gd")));
+                final String manual = "http://127.0.0.1:" + ports.port(99) + "/";
+                assertTrue(lines.contains("Manual: " + manual), lines::toString);
+                assertTrue(read(manual + "docs/tutorial.html").contains("<h1"));
             }
             finally
             {

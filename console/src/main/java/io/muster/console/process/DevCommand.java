@@ -10,6 +10,7 @@ import io.muster.operations.local.JvmCommandLine;
 import io.muster.operations.local.PortBlock;
 import io.muster.server.ServerOptions;
 import io.muster.server.dev.DevServer;
+import io.muster.server.page.ManualServer;
 import io.muster.server.project.Project;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +30,7 @@ import java.util.Optional;
     header = "Run your game and its page, and rebuild them when you save.",
     description = "Runs a server in this process until Ctrl-C. Other commands reach it with --data DIRECTORY/.muster." +
         " A saved file of the code, queues, areas or config is deployed. That ends the running instances, and writes" +
-        " the client types again. Settings are read from DIRECTORY/muster.conf.",
+        " the client types again. Settings are read from DIRECTORY/muster.conf. It also serves the manual.",
     footer = {
         "  ./muster dev my-game",
         "  ./muster dev my-game --debug",
@@ -41,6 +42,7 @@ public final class DevCommand implements MusterCommand
     /** The ports of the second and third master, which one server does not use. */
     private static final int ENGINE_OFFSET = 10;
     private static final int ENGINE_PORTS = 20;
+    private static final int MANUAL_OFFSET = 99;
 
     @Parameters(paramLabel = "DIRECTORY", description = "a project for Maven or Gradle; or a jar from any build," +
         " or a directory with one")
@@ -106,7 +108,8 @@ public final class DevCommand implements MusterCommand
         NodeProcess.run(options.arguments(null, settings).toArray(String[]::new), (given) -> new DevServer(
             given, options,
             new DevServer.Clients(root.resolve("web"), isPageOff ? 0 : ports.adminPort(), cSharpFolder,
-            godotFolder, debug.isGiven() ? debug.address() : null)));
+            godotFolder, debug.isGiven() ? debug.address() : null),
+            new ManualServer(Path.of(System.getProperty("muster.root", ".")), ports.port(MANUAL_OFFSET))));
         return 0;
     }
 }

@@ -21,6 +21,7 @@ import io.muster.operations.progress.ProgressLine;
 import io.muster.server.Server;
 import io.muster.server.ServerOptions;
 import io.muster.server.acme.AcmeSettings;
+import io.muster.server.page.ManualServer;
 import io.muster.server.project.ClientLanguage;
 import io.muster.server.project.PageTools;
 import io.muster.server.project.Project;
@@ -52,6 +53,7 @@ public final class DevServer implements Node
     private final Project project;
     private final Clients clients;
     private final PageTools page;
+    private final ManualServer manual;
     private final boolean isStrict;
     private final boolean servesPage;
     private final Set<String> warnings = new HashSet<>();
@@ -76,12 +78,14 @@ public final class DevServer implements Node
     {
     }
 
-    public DevServer(final Settings settings, final ServerOptions options, final Clients clients)
+    public DevServer(
+        final Settings settings, final ServerOptions options, final Clients clients, final ManualServer manual)
     {
         settings.rejectGiven(AcmeSettings.DOMAIN, "dev gets no certificate; give the domain only to serve");
         server = new Server(settings, options);
         project = options.project();
         this.clients = clients;
+        this.manual = manual;
         page = new PageTools(clients.pageFolder);
         servesPage = page.exists() && clients.pagePort != 0;
         isStrict = settings.flag("master.strict", false, "the safe rules for accounts, assets and sample games");
@@ -91,6 +95,7 @@ public final class DevServer implements Node
     public String start(final ErrorHandler onFailure)
     {
         server.open(onFailure);
+        manual.start(this::warn).ifPresent((url) -> System.out.println("Manual: " + url));
         System.out.println("Building the project and starting its server ...");
         server.startNodes();
         final Thread watcher = new Thread(this::watch, "watcher");
@@ -317,6 +322,6 @@ public final class DevServer implements Node
     @Override
     public void close()
     {
-        CloseHelper.closeAll(page, server);
+        CloseHelper.closeAll(page, manual, server);
     }
 }
