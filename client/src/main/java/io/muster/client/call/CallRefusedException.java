@@ -48,7 +48,7 @@ public final class CallRefusedException extends RuntimeException
         return code;
     }
 
-    /** Returns the operator's reason for a ban; otherwise empty. */
+    /** Returns the code with which a service has declined, or the operator's reason for a ban; otherwise empty. */
     public String detail()
     {
         return detail;

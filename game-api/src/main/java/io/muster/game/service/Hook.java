@@ -15,7 +15,7 @@ public enum Hook
     /** {@code void m(Call call)}: after each login, but not after a reconnect. */
     LOGGED_IN,
 
-    /** {@code void m(Call call)}: before the documents and balances are erased. It is not repeated if it throws. */
+    /** {@code void m(Call call)}: before the documents and balances are erased. A failure delays the erasure. */
     ACCOUNT_DELETED,
 
     /** {@code void m(Call call, MatchEnd end)}: for each account in the result of a game. */

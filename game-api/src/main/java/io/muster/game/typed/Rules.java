@@ -50,7 +50,7 @@ public @interface Rules
 
     /**
      * The format of the state: 1 or 2, or 0 for the lower format that fits the declaration. Format 2 has more types and
-     * higher limits, and its clients can tell a hidden field from zero. The SDKs of 25af58f2 read only format 1.
+     * higher limits, and its clients can tell a hidden field from zero. The SDKs of release 0.3 read only format 1.
      * A project with an {@link io.muster.game.Edition} has format 2.
      */
     int format() default 0;

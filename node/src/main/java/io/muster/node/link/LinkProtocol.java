@@ -27,7 +27,7 @@ import java.util.function.ObjLongConsumer;
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
- * The protocol of the link, without any I/O; see "The log and the link" in ARCHITECTURE.md. It decides when an
+ * The protocol of the link, without any I/O; see docs/internals/log-and-link.md. It decides when an
  * incarnation starts and ends, which commands are sent, and which events the node receives.
  * <p>
  * Time is a parameter in nanoseconds with any origin, so a simulation can run it. Owned by one thread. Allocates
