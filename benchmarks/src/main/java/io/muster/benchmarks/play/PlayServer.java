@@ -5,7 +5,9 @@ import java.util.Locale;
 /**
  * The servers that are compared. STANDBY is Muster with a standby for each instance, TYPED with the typed arena,
  * ENCRYPTED with encryption between its nodes, and SERVE in one process. ENDLESS is SERVE with the
- * {@link EndlessArena}. Those from LOOP on are a {@link LoopServer}, and each adds one duty to the one before it.
+ * {@link EndlessArena}. Those from LOOP on are a {@link LoopServer}, and each adds one duty to the one before it:
+ * the checks and rate limits of frames, the numbers of each seat, keeping broadcasts until they are acknowledged, the
+ * capture, reading all sockets that a selector reports, and a second thread for the ticks.
  */
 enum PlayServer
 {
