@@ -46,7 +46,10 @@ final class MatchPlacer
     private final GameEvents gameEvents;
     private final LogClock clock;
     private int players;
-    /** True if a player of the match has a seat in an area. Then all players go by one journey. */
+    /**
+     * True if all players get their seats by one journey, or none does: if one of them has a seat in an area, and in a
+     * new match of a game with the edition, which must not begin without a player that logs out at the last moment.
+     */
     private boolean isJourney;
     private int attributeBytes;
 
@@ -167,20 +170,28 @@ final class MatchPlacer
         {
             return state == QueueState.PAUSED ? RefusalCode.QUEUE_PAUSED : RefusalCode.QUEUE_UNKNOWN;
         }
+        final int typeIndex = command.offset() + PlaceMatchDecoder.gameTypeEncodingOffset();
+        final long typeHead = GameTypes.head(command.buffer(), typeIndex);
+        final long typeTail = GameTypes.tail(command.buffer(), typeIndex);
+        // Full tables of journeys must not stop the matches that can do without a journey.
+        isJourney |= command.instanceId() == 0 &&
+            placement.hasEdition(directories.gameTypes().numberOf(typeHead, typeTail)) && hasRoomForJourney();
         if (!matches.hasRoomFor(players) || !hasRoomForGroups())
         {
             return RefusalCode.INSTANCES_FULL;
         }
-        final int typeIndex = command.offset() + PlaceMatchDecoder.gameTypeEncodingOffset();
-        return command.instanceId() != 0 ? refusalOfBackfill(command) : refusalOfNew(
-            GameTypes.head(command.buffer(), typeIndex), GameTypes.tail(command.buffer(), typeIndex), command);
+        return command.instanceId() != 0 ? refusalOfBackfill(command) : refusalOfNew(typeHead, typeTail, command);
+    }
+
+    private boolean hasRoomForGroups()
+    {
+        return isJourney ? hasRoomForJourney() : seats.groups().hasRoomFor(parties.members());
     }
 
     /** A journey stores the attributes of its players until their offers, and backfill may store them too. */
-    private boolean hasRoomForGroups()
+    private boolean hasRoomForJourney()
     {
-        return !isJourney ? seats.groups().hasRoomFor(parties.members()) :
-            seats.journeys().hasRoomFor(players) &&
+        return seats.journeys().hasRoomFor(players) &&
             directories.bytes().hasRoom(BytesPurpose.ATTRIBUTES, 2 * attributeBytes);
     }
 

@@ -101,13 +101,14 @@ public final class Placement
             return find(typeHead, typeTail, seatsAsked);
         }
         final RefusalCode refusal = findIn(regionHash, typeHead, typeTail, seatsAsked);
-        return refusal == RefusalCode.GAME_TYPE_UNKNOWN || refusal == RefusalCode.GAME_NODES_FULL && hasEdition() ?
+        return refusal == RefusalCode.GAME_TYPE_UNKNOWN || refusal == RefusalCode.GAME_NODES_FULL && hasEdition(type) ?
             findNear(regionHash, typeHead, typeTail, seatsAsked) : refusal;
     }
 
-    private boolean hasEdition()
+    /** True if the version for new instances of a game has an edition. */
+    public boolean hasEdition(final int gameType)
     {
-        final int live = versions.mainGameOf(type);
+        final int live = versions.mainGameOf(gameType);
         return live != Slab.NONE && versions.ofGame(live, VersionDirectory.EDITION) != 0;
     }
 
