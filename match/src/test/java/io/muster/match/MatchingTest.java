@@ -8,6 +8,7 @@ import io.muster.match.pool.TicketPool;
 import io.muster.match.rule.RuleSet;
 import io.muster.match.ticket.Member;
 import io.muster.node.error.CodedException;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,18 @@ class MatchingTest
             "'source':'rating'");
         expect("timeMs=5000",
             run(new QueueDefinition(MatchFixture.json(rules)), "[{'attributes':{'n':1800}},{'rating':1800}]").matches);
+    }
+
+    @Test
+    void shouldGiveNoGameAClaimedRating()
+    {
+        final String rules = teams(1, 1, NEAR, "").json.toString().replace("\"default\":0", "'source':'rating'");
+        final UnsafeBuffer message =
+            new UnsafeBuffer(new PlayerAttributes().number("level", 7).number("n", 9_999).string("s", "x").encode());
+
+        new QueueDefinition(MatchFixture.json(rules)).rules.reader.correctRatings(message, 1_400);
+
+        assertEquals(new PlayerAttributes().number("level", 7).number("n", 1_400).string("s", "x").encode(), message);
     }
 
     @Test

@@ -58,6 +58,7 @@ public final class MatchQueue
     private final ArrayDeque<Member> spare = new ArrayDeque<>();
     private final LongArrayList expired = new LongArrayList();
     private final UnsafeBuffer attributes = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer kept = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer blocked = new UnsafeBuffer(0, 0);
     private final Ticket probe = new Ticket();
     private final Predicate<Lineup> onMatch;
@@ -193,7 +194,7 @@ public final class MatchQueue
         journal.beginArrival(member, rating.mean(), host.nowMs).partyKey(parties.keyOf(member.userId))
             .lastMatchId(offer.lastMatchId()).players((short)players);
         journal.arrived(attributes);
-        keepAttributes(member);
+        keepAttributes(member, rating.mean());
         host.attributesUnread.getAndAddRelease(member.isGuest ? 0 : usage.count(attributes));
         return true;
     }
@@ -218,13 +219,15 @@ public final class MatchQueue
         return isForeign;
     }
 
-    /** The game gets the attributes as they came, and the master stores them for backfill. */
-    private void keepAttributes(final Member member)
+    /** The game gets the attributes as they came, except a claimed rating, and the master stores them for backfill. */
+    private void keepAttributes(final Member member, final double rating)
     {
         final int length = attributes.capacity();
         member.attributes = member.attributes.length < length ? new byte[length] : member.attributes;
         member.attributeBytes = (short)length;
         attributes.getBytes(0, member.attributes, 0, length);
+        kept.wrap(member.attributes, 0, length);
+        rules.reader.correctRatings(kept, rating);
     }
 
     private void assemble(final Member member)

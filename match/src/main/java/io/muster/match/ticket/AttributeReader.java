@@ -11,9 +11,12 @@ import io.muster.codecs.match.PlayerAttributes;
 import io.muster.codecs.match.TextHash;
 import io.muster.node.settings.SpellingSuggestion;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +44,7 @@ public final class AttributeReader
     private final byte[] digits = new byte[20];
     private final Long2ObjectHashMap<Attribute> byName = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<byte[]> regions = new Long2ObjectHashMap<>();
+    private final LongHashSet ratingNames = new LongHashSet();
     private final Attribute[] attributes;
     /** For each slot, the first one that is read from the same name. */
     private final int[] firstSlots;
@@ -56,6 +60,8 @@ public final class AttributeReader
             .forEach((it) -> byName.putIfAbsent(TextHash.of(it.from()), it));
         declared.stream().filter((it) -> it.source() == Attribute.AttributeSource.PLAYER).forEach((it) ->
             it.sentNames().forEach((name) -> byName.putIfAbsent(TextHash.of(name), it)));
+        declared.stream().filter((it) -> it.source() == Attribute.AttributeSource.RATING)
+            .map((it) -> TextHash.of(it.name())).filter((name) -> !byName.containsKey(name)).forEach(ratingNames::add);
         firstSlots = declared.stream().mapToInt((it) -> it.source() == Attribute.AttributeSource.PLAYER ?
             byName.get(TextHash.of(it.from())).slot() : it.slot()).toArray();
         values = new double[PlayerAttributes.BYTES_MAX + declared.stream()
@@ -159,6 +165,26 @@ public final class AttributeReader
             }
         }
         return isValid;
+    }
+
+    /** Puts the rating into each number that a player has sent under the name of a rating, so that no game trusts it. */
+    public void correctRatings(final MutableDirectBuffer validMessage, final double rating)
+    {
+        for (final TicketAttributesDecoder.AttributesDecoder entry :
+            decoder.wrapAndApplyHeader(validMessage, 0, header).attributes())
+        {
+            final TicketAttributesDecoder.AttributesDecoder.ValuesDecoder entries = entry.values();
+            final int first = decoder.limit();
+            while (entries.hasNext())
+            {
+                entries.next().sbeSkip();
+            }
+            entry.wrapName(text);
+            if (entries.count() > 0 && ratingNames.contains(TextHash.of(text)))
+            {
+                validMessage.putDouble(first, rating, ByteOrder.LITTLE_ENDIAN);
+            }
+        }
     }
 
     private boolean storeRegion(final long hash)
