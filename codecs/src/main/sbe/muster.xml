@@ -2399,6 +2399,9 @@
             <field name="userId" id="5" type="int64"/>
             <field name="rank" id="6" type="uint8"/>
         </group>
+        <group name="released" id="7" dimensionType="seatGroup" sinceVersion="7" description="The seats that the game has released, and whose SeatReleased is yet to come. Their players have left">
+            <field name="seat" id="8" type="uint8"/>
+        </group>
     </sbe:message>
     <sbe:message name="ReadResults" id="234" semanticType="match>master" sinceVersion="4" description="Requests Results">
         <field name="afterSeq" id="1" type="int64"/>

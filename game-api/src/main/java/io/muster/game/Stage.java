@@ -296,7 +296,8 @@ public interface Stage extends LegacyStage
     /**
      * Reports the result as {@link #result(int...)} does, but by player. So a player that has left can have another
      * rank than the player who took its seat. Only {@link Player#userId} identifies a player, so a snapshot need not
-     * contain more of a player that has left.
+     * contain more of a player that has left. A player that has left or was released is rated by its own rank, and not
+     * by that of its team.
      *
      * @param ranks a user that occurs twice, because it has joined twice, gets the better rank.
      * @throws IllegalArgumentException if there are more than 200 players, or a rank is not 0 to 200.

@@ -230,6 +230,10 @@ final class GameActions implements GameListener
     public void onSeatReleased(final int seat, final String text)
     {
         game.recordRelease(seat, text);
+        if (seat < seats.places())
+        {
+            seats.at(seat).isReleased = true;
+        }
     }
 
     @Override
@@ -315,7 +319,7 @@ final class GameActions implements GameListener
     {
         game.recordResult(userIds, ranks);
         arrivals.confirm();
-        host.master().reportResult(id, userIds, ranks, seats.lastUserIds());
+        host.master().reportResult(id, userIds, ranks, seats.lastUserIds(), seats.released(runner.stage()));
     }
 
     @Override

@@ -335,6 +335,7 @@ public final class MasterPublisher
     void reportResult(final long instanceId, final int[] ranks)
     {
         encodeSeatRanks(instanceId, ranks).playersCount(0);
+        reportResult.releasedCount(0);
         send(reportResult.encodedLength());
     }
 
@@ -344,8 +345,10 @@ public final class MasterPublisher
      *
      * @param userIds     in ascending order.
      * @param lastUserIds by seat.
+     * @param released    the seats whose players the master does not know as leavers yet.
      */
-    void reportResult(final long instanceId, final long[] userIds, final int[] ranks, final long[] lastUserIds)
+    void reportResult(
+        final long instanceId, final long[] userIds, final int[] ranks, final long[] lastUserIds, final int[] released)
     {
         final boolean isBySeat = userIds.length > RANKED_USERS_MAX || !knowsRooms();
         final int[] seatRanks = new int[isBySeat ? lastUserIds.length : 0];
@@ -367,6 +370,10 @@ public final class MasterPublisher
         {
             players.next().userId(userIds[user]).rank((short)ranks[user]);
         }
+        final int room = MESSAGE_BYTES_MAX - reportResult.encodedLength() - MessageHeaderEncoder.ENCODED_LENGTH -
+            ReportResultEncoder.ReleasedEncoder.HEADER_SIZE;
+        final ReportResultEncoder.ReleasedEncoder seats = reportResult.releasedCount(Math.min(released.length, room));
+        Arrays.stream(released).limit(room).forEach((seat) -> seats.next().seat((short)seat));
         send(reportResult.encodedLength());
     }
 

@@ -61,6 +61,8 @@ final class Seat
     boolean isTickQueued;
     /** True if too many outputs are unacknowledged: the player loses its seat when the game's method has returned. */
     boolean isOverrun;
+    /** True if the game has released the seat. Its player stays on the stage until the game's method has returned. */
+    boolean isReleased;
     /** Earliest time of the next reply to an input that is out of order. */
     long nextReplyNs;
     long takenNs;
@@ -114,6 +116,7 @@ final class Seat
         appliedInputSeq = 0;
         inputBytesQueued = 0;
         isTickQueued = false;
+        isReleased = false;
         nextReplyNs = nowNs;
         takenNs = nowNs;
         repeatRepliedNs = nowNs - REPEAT_REPLY_NS;

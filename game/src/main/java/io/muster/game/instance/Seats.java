@@ -14,6 +14,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * All places of an instance: its seats in the order of their numbers, and then those of spectators, which are created
@@ -181,6 +182,13 @@ final class Seats
     long[] lastUserIds()
     {
         return Arrays.stream(seats, 0, seatsMax).mapToLong((seat) -> seat.lastUserId).toArray();
+    }
+
+    /** Returns the seats that are taken for the master, although the game has no player there any more. */
+    int[] released(final Stage stage)
+    {
+        return IntStream.range(0, seatsMax)
+            .filter((i) -> seats[i].isTaken() && (seats[i].isReleased || stage.player(i) == null)).toArray();
     }
 
     void attach(final Seat seat, final AttachSeatDecoder packet, final long nowNs)

@@ -54,7 +54,7 @@ class MasterPublisherTest
         final long[] userIds = LongStream.rangeClosed(1, 200).toArray();
         final int[] ranks = IntStream.rangeClosed(1, 200).toArray();
         publisher.level(5);
-        publisher.reportResult(7, userIds, ranks, Arrays.copyOf(Arrays.copyOf(userIds, 112), 200));
+        publisher.reportResult(7, userIds, ranks, Arrays.copyOf(Arrays.copyOf(userIds, 112), 200), ranks);
 
         final List<Integer> reported = new ArrayList<>();
         ring.read((typeId, buffer, index, length) ->

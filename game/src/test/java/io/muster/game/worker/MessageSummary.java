@@ -130,6 +130,7 @@ public final class MessageSummary
         command.seats().forEach((it) -> text.append(' ').append(it.rank()));
         text.append(" players");
         command.players().forEach((it) -> text.append(' ').append(it.userId()).append('=').append(it.rank()));
+        command.released().forEach((it) -> text.append(" released ").append(it.seat()));
         return text.toString();
     }
 

@@ -115,6 +115,18 @@ class RoomsTest
     }
 
     @Test
+    void shouldNameASeatThatWasReleasedJustBeforeTheResult()
+    {
+        act((stage) ->
+        {
+            stage.releaseSeat(0);
+            stage.result(Map.of(game.players.get(0), 2));
+        });
+
+        assertCommands("result seats players 11=2 released 0", "released 11 REMOVED_BY_GAME");
+    }
+
+    @Test
     void shouldReportOnlyTheAttributesAndRankSeatsBelowLevelFive()
     {
         fixture.lowerLevel();

@@ -180,6 +180,7 @@ class FullTablesTest
                 new ReportResultEncoder().wrapAndApplyHeader(buffer, at, header).instanceId(instanceId);
             result.seatsCount(1).next().rank((short)1);
             result.playersCount(0);
+            result.releasedCount(0);
             return result.encodedLength();
         });
     }

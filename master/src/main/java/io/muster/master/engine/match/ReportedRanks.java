@@ -7,6 +7,8 @@ import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Slab;
 
+import java.util.Arrays;
+
 /**
  * The ranks of the last ReportResult. A player has the rank that the game gave to the player itself, or else that of
  * its seat. So all players that have had one seat share its rank, unless the game distinguishes them.
@@ -16,6 +18,7 @@ final class ReportedRanks
     private static final int UNNAMED = -1;
 
     private final short[] bySeat = new short[RosterFields.NO_SEAT + 1];
+    private final boolean[] isReleased = new boolean[1 << Byte.SIZE];
     private final long[] userIds = new long[ReportResultDecoder.PlayersDecoder.countMaxValue()];
     private final short[] userRanks = new short[userIds.length];
     private final UserDirectory users;
@@ -40,6 +43,11 @@ final class ReportedRanks
         {
             userIds[userCount] = players.next().userId();
             userRanks[userCount] = players.rank();
+        }
+        Arrays.fill(isReleased, false);
+        for (final ReportResultDecoder.ReleasedDecoder released = command.released(); released.hasNext();)
+        {
+            isReleased[released.next().seat()] = true;
         }
     }
 
@@ -82,10 +90,10 @@ final class ReportedRanks
         return !users.isSeated(user) && !users.isAccepted(user);
     }
 
-    /** True if a player has left, and the game has ranked the player itself. */
+    /** True if a player has left or was released, and the game has ranked the player itself. */
     boolean hasOwnRank(final Slab rosters, final int row)
     {
-        return rosters.get(row, RosterFields.HAS_LEFT) != 0 &&
+        return (rosters.get(row, RosterFields.HAS_LEFT) != 0 || isReleased[(int)rosters.get(row, RosterFields.SEAT)]) &&
             rankOfUser(rosters.get(row, RosterFields.USER)) != UNNAMED;
     }
 

@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -181,6 +183,31 @@ class FromAnAreaTest
             it.accept(2, 1, 2);
         }
         it.expectSettled(seats);
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "1, false, ''", "1, true, ''", "0, false, '1 in 1, 3 in 1'" })
+    void shouldBeginNoMatchOfTheEditionWithoutAPlayerThatLogsOut(
+        final int edition, final boolean isOffered, final String seats)
+    {
+        final byte[] games = listOf(new DescribeGameEncoder().wrapAndApplyHeader(it.buffer, 0, it.header).types(0)
+            .gameType("arena").startTimeoutMs(0).seatsMin((short)1).seatsMax((short)4).edition((short)edition).limit());
+        // The master takes the description only of a version that it knows.
+        load("jar", games, BooleanType.TRUE);
+        load("jar", games, BooleanType.TRUE);
+        it.place(1, 2, 3);
+        if (isOffered)
+        {
+            it.start(1);
+        }
+        it.send(it.session, (batch) -> batch.leave(2, 12));
+        it.start(1);
+        it.accept(1, 1, 3);
+
+        assertEquals(seats, IntStream.of(1, 3).filter((id) -> it.instanceOf(id) != 0)
+            .mapToObj((id) -> id + " in " + it.instanceOf(id)).collect(Collectors.joining(", ")));
+        it.placeAgain(1, 3);
+        assertEquals(List.of("NONE", edition == 0 ? "TICKET_STALE" : "NONE"), it.toMatch.take());
     }
 
     @ParameterizedTest
@@ -449,6 +476,7 @@ class FromAnAreaTest
             final ReportResultEncoder result = new ReportResultEncoder().wrapAndApplyHeader(into, at, it.header);
             result.instanceId(1).seatsCount(0);
             result.playersCount(0);
+            result.releasedCount(0);
             return result.encodedLength();
         });
     }
@@ -467,11 +495,16 @@ class FromAnAreaTest
         changeVersion(name, replaced, VersionAction.STAGE, listOf(it.encodeTown("duel", 4)));
         final byte[] games = listOf(new DescribeGameEncoder().wrapAndApplyHeader(it.buffer, 0, it.header).types(types)
             .gameType("duel").startTimeoutMs(0).seatsMin((short)1).seatsMax((short)4).limit());
+        load(name, games, BooleanType.FALSE);
+        changeVersion(name, replaced, VersionAction.SWITCH, new byte[0]);
+    }
+
+    private void load(final String name, final byte[] games, final BooleanType isOwn)
+    {
         it.command(it.game, (into, at) -> new DescribeVersionEncoder().wrapAndApplyHeader(into, at, it.header)
             .version(Keyword.of(name)).isLast(BooleanType.TRUE).putPart(games, 0, games.length).encodedLength());
         it.command(it.game, (into, at) -> new VersionLoadedEncoder().wrapAndApplyHeader(into, at, it.header)
-            .version(Keyword.of(name)).takesAllGames(BooleanType.TRUE).failure("").encodedLength());
-        changeVersion(name, replaced, VersionAction.SWITCH, new byte[0]);
+            .version(Keyword.of(name)).isOwn(isOwn).takesAllGames(BooleanType.TRUE).failure("").encodedLength());
     }
 
     private byte[] listOf(final int length)

@@ -72,6 +72,7 @@ class FeedTest
                 new ReportResultEncoder().wrapAndApplyHeader(buffer, at, new MessageHeaderEncoder()).instanceId(1);
             result.seatsCount(2).next().rank((short)2).next().rank((short)1);
             result.playersCount(1).next().userId(3).rank((short)3);
+            result.releasedCount(0);
             return result.encodedLength();
         }));
 

@@ -117,7 +117,7 @@ class MatchRostersTest
     }
 
     /** Reports the ranks 1, 2 and 3 for the seats, and these ranks by user. Returns the rows of the result. */
-    private List<String> report(final Map<Long, Integer> ranks)
+    private List<String> report(final Map<Long, Integer> ranks, final int... releasedSeats)
     {
         log.addRestoredReplica();
         game.send((it) -> it.add((buffer, at) ->
@@ -127,6 +127,8 @@ class MatchRostersTest
             report.seatsCount(3).next().rank((short)1).next().rank((short)2).next().rank((short)3);
             final ReportResultEncoder.PlayersEncoder players = report.playersCount(ranks.size());
             ranks.forEach((userId, rank) -> players.next().userId(userId).rank(rank.shortValue()));
+            final ReportResultEncoder.ReleasedEncoder released = report.releasedCount(releasedSeats.length);
+            IntStream.of(releasedSeats).forEach((seat) -> released.next().seat((short)seat));
             return report.encodedLength();
         }));
         return match.receive(ResultsDecoder.TEMPLATE_ID, (buffer, offset) ->
@@ -157,6 +159,15 @@ class MatchRostersTest
         replace(1);
 
         assertEquals(List.of("1: 9 of 2 replaced own", "3: 1 of 2"), report(Map.of(1L, 9, 2L, 0, 404L, 1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "6, ''", "7, ' own'" })
+    void shouldRateAPlayerAsALeaverWhoseSeatIsStillClosing(final int level, final String own)
+    {
+        startAtLevel(level);
+
+        assertEquals(List.of("1: 1 of 2", "2: 9 of 2" + own), report(Map.of(1L, 1, 2L, 9), 1));
     }
 
     @Test

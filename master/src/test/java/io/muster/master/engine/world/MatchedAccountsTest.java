@@ -107,6 +107,7 @@ class MatchedAccountsTest
                 .wrapAndApplyHeader(buffer, at, new MessageHeaderEncoder()).instanceId(instanceId);
             report.seatsCount(2).next().rank((short)1).next().rank((short)2);
             report.playersCount(0);
+            report.releasedCount(0);
             return report.encodedLength();
         }));
         game.send((it) -> it.ended(instanceId));
