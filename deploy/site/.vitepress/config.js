@@ -44,6 +44,13 @@ export default defineConfig({
             provider: 'local',
             options: {
                 detailedView: true,
+                miniSearch: {
+                    searchOptions: {
+                        // Guides come before the reference, and that before the rest. This function runs in the page.
+                        boostDocument: (/** @type {string} */ id) => /protocol|internals|releases/.test(id) ? 0.2 :
+                            id.startsWith('/docs/') && !id.includes('/reference/') ? 2 : 1
+                    }
+                },
                 _render: (source, env, markdown) =>
                     UNSEARCHED.includes(env.relativePath) ? '' : markdown.render(source, env)
             }
