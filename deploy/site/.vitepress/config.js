@@ -47,7 +47,8 @@ export default defineConfig({
                 miniSearch: {
                     searchOptions: {
                         // Guides come before the reference, and that before the rest. This function runs in the page.
-                        boostDocument: (/** @type {string} */ id) => /protocol|internals|releases/.test(id) ? 0.2 :
+                        boostDocument: (/** @type {string} */ id) =>
+                            /\/(protocol|internals|replay-tools)/.test(id) ? 0.2 :
                             id.startsWith('/docs/') && !id.includes('/reference/') ? 2 : 1
                     }
                 },

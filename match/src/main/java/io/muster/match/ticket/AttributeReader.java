@@ -167,7 +167,7 @@ public final class AttributeReader
         return isValid;
     }
 
-    /** Puts the rating into each number that a player has sent under the name of a rating, so that no game trusts it. */
+    /** Replaces each number that a player has sent under the name of a rating, since a game might trust it. */
     public void correctRatings(final MutableDirectBuffer validMessage, final double rating)
     {
         for (final TicketAttributesDecoder.AttributesDecoder entry :
