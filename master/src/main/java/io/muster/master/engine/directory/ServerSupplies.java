@@ -38,7 +38,7 @@ public final class ServerSupplies
     private final Table table;
     private final Slab slab;
 
-    /** What a new instance can expect of a node, the best first. */
+    /** The prospects of a new instance on a node, the best first. */
     public enum Outlook
     {
         READY,
