@@ -59,7 +59,7 @@ public final class MasterMemory
     public static String jvmFlag()
     {
         final long neededMb = ofThisProcess().bytesMax(EngineSettingsParser.ofNewCluster(), FeatureLevel.NEWEST) >> 20;
-        return "-XX:MaxDirectMemorySize=" + (neededMb / FLAG_STEP_MB + 1) * FLAG_STEP_MB + "m";
+        return "-XX:MaxDirectMemorySize=" + (neededMb + FLAG_STEP_MB - 1) / FLAG_STEP_MB * FLAG_STEP_MB + "m";
     }
 
     /** Writes {@link #jvmFlag} into the file that the argument names, for the build of the packages. */

@@ -64,6 +64,13 @@ class MasterMemoryTest
         assertTrue(needed <= released && needed > released - (1 << 20), needed + " instead of " + released);
     }
 
+    /** A higher flag would outgrow the containers of release 0.4, whose clusters could then not finalize. */
+    @Test
+    void shouldNeedNoHigherFlagThanTheLastRelease()
+    {
+        assertEquals("-XX:MaxDirectMemorySize=1664m", MasterMemory.jvmFlag());
+    }
+
     @Test
     void shouldRunEachReleaseWithItsInstalledFlagAndTheNewestLevelWithThatOfTheUpgradeNotes()
     {
