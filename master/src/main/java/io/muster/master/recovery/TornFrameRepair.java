@@ -3,6 +3,7 @@ package io.muster.master.recovery;
 import io.aeron.archive.CatalogView;
 import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.muster.master.recording.RecordingLayout;
@@ -81,9 +82,16 @@ public final class TornFrameRepair
             final UnsafeBuffer bytes = new UnsafeBuffer(mapped);
             final int last = lastFrame(bytes, firstOffset);
             final int offset = firstTorn(bytes, firstOffset, last);
+            final int end = Math.min(bytes.capacity(), last + alignedLength(bytes, last));
+            // The archive would follow an impossible length, and its checksum would read beyond its buffer.
+            if (end <= bytes.capacity() - HEADER_LENGTH && bytes.getInt(end) > 0)
+            {
+                refuseIfFrame(file, bytes, end);
+                bytes.putInt(end, 0);
+                mapped.force();
+            }
             if (offset <= last)
             {
-                final int end = Math.min(bytes.capacity(), last + alignedLength(bytes, last));
                 bytes.setMemory(offset, end - offset, (byte)0);
                 mapped.force();
                 warnings.accept(ErrorCode.FRAME_TORN.code() + " the process was killed in the middle of a write;" +
@@ -93,6 +101,17 @@ public final class TornFrameRepair
         finally
         {
             IoUtil.unmap(mapped);
+        }
+    }
+
+    /** Only stray bytes may be dropped: committed entries can follow a real header, which has its own offset. */
+    private static void refuseIfFrame(final File file, final UnsafeBuffer bytes, final int offset)
+    {
+        final int termOffset = bytes.getInt(offset + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET);
+        if ((offset - termOffset) % LogBufferDescriptor.TERM_MIN_LENGTH == 0)
+        {
+            throw ErrorCode.FILES_CORRUPT.exception(
+                "the frame at " + offset + " of " + file + " has the impossible length " + bytes.getInt(offset));
         }
     }
 
@@ -133,7 +152,8 @@ public final class TornFrameRepair
     private static int alignedLength(final UnsafeBuffer bytes, final int offset)
     {
         final int length = bytes.getInt(offset);
-        return length <= 0 || length > bytes.capacity() ? 0 : BitUtil.align(length, HEADER_LENGTH);
+        final int lengthMax = isPadding(bytes, offset) ? bytes.capacity() : Math.min(bytes.capacity(), BLOCK_BYTES);
+        return length <= 0 || length > lengthMax ? 0 : BitUtil.align(length, HEADER_LENGTH);
     }
 
     private boolean isTorn(final UnsafeBuffer bytes, final int offset, final int length)

@@ -6,6 +6,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.muster.master.recording.RecordingLayout;
+import io.muster.node.error.CodedException;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ import java.util.List;
 import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests with a file that has a short frame and one of three pages, which may be torn. */
@@ -94,6 +96,28 @@ class TornFrameRepairTest
         assertArrayEquals(
             new byte[SEGMENT_BYTES - SHORT_BYTES], Arrays.copyOfRange(left, SHORT_BYTES, SEGMENT_BYTES));
         assertEquals(1, cuts.size());
+    }
+
+    @Test
+    void shouldEndTheRecordingWhereAChangedLengthLeadsIntoAMessage() throws IOException
+    {
+        writeFrames((byte)7);
+        bytes.putInt(SHORT_BYTES, LONG_BYTES - 64);
+
+        final UnsafeBuffer left = new UnsafeBuffer(cut(0, checksum));
+
+        assertEquals(LONG_BYTES - 64, left.getInt(SHORT_BYTES), "its checksum must show the fault");
+        assertEquals(0, left.getInt(SHORT_BYTES + LONG_BYTES - 64));
+    }
+
+    @Test
+    void shouldRefuseAFrameWithAnImpossibleLength()
+    {
+        writeFrames((byte)7);
+        bytes.putInt(SHORT_BYTES, LONG_BYTES | 1 << 30);
+        bytes.putInt(SHORT_BYTES + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, SHORT_BYTES);
+
+        assertTrue(assertThrows(CodedException.class, () -> cut(0, checksum)).getMessage().contains("frame at 64 "));
     }
 
     @Test
