@@ -67,6 +67,7 @@ spec:
             items:
               - { key: status.token, path: status.token }
               - { key: cluster.key, path: cluster.key }
+              - { key: players.key, path: players.key }
               - { key: admin.token, path: admin.token }
               - { key: admin.pem, path: admin.pem }
               - { key: admin.key, path: admin.key }
