@@ -38,9 +38,10 @@ class KotlinIT
         MusterProcess.assumeInstalled("npm");
         try (DevProject project = new DevProject(folder, "--template", "kotlin"))
         {
-            // The daemon belongs to this test, and must not outlast it.
+            // The daemon belongs to this test, and must not outlast it. It writes its registry after --stop has ended.
+            final Path registry = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "gradle-daemons-");
             Files.writeString(project.root.resolve("gradlew"),
-                "exec '" + GRADLE + "' '-Dorg.gradle.daemon.registry.base=" + folder + "' \"$@\"\n");
+                "exec '" + GRADLE + "' '-Dorg.gradle.daemon.registry.base=" + registry + "' \"$@\"\n");
             Files.writeString(project.root.resolve("gradle.properties"), """
                 kotlin.compiler.execution.strategy=in-process
                 org.gradle.jvmargs=-Xmx1g -XX:TieredStopAtLevel=1
