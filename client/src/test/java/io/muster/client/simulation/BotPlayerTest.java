@@ -5,8 +5,11 @@ import io.muster.client.fake.FakeSessionNode;
 import io.muster.client.fake.SimulatedClock;
 import io.muster.client.simulation.bot.BotRun;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.samples.ArenaMoveEncoder;
+import io.muster.codecs.samples.MessageHeaderEncoder;
 import io.muster.game.bot.BotScript;
 import io.muster.game.bot.BotSeat;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +51,30 @@ class BotPlayerTest
         assertEquals(PlayerSimulationResult.OK, verdict());
         assertEquals(0, simulation.result().inputsSent());
         assertEquals(0, servers.users.size());
+    }
+
+    @Test
+    void shouldKeepTheNewestInputWhileTheGameAcknowledgesNone()
+    {
+        final CompletableFuture<BotSeat> seat = new CompletableFuture<>();
+        start(1, (bot) ->
+        {
+            seat.complete(bot.joinOrCreate("arena", new byte[0]));
+            bot.await("the end of the test", reached::isDone);
+        });
+        await(seat::isDone);
+        final byte[] move = new byte[32];
+        new ArenaMoveEncoder().wrapAndApplyHeader(new UnsafeBuffer(move), 0, new MessageHeaderEncoder());
+
+        for (int i = 0; i < 100; i++)
+        {
+            seat.join().send(move);
+            simulation.poll(clock.cycle());
+        }
+        final long endNs = clock.nowNs() + TimeUnit.SECONDS.toNanos(10);
+        await(() -> servers.user().inputsGiven.size() > 64 || clock.nowNs() > endNs);
+
+        assertEquals(65, servers.user().inputsGiven.size());
     }
 
     @Test

@@ -32,7 +32,8 @@ public interface BotSeat
     <T extends Record> T nextEvent(Class<T> event);
 
     /**
-     * Sends an input to a typed game, and waits for nothing but the game's types.
+     * Sends an input to a typed game, and waits for nothing but the game's types. While 64 inputs are unacknowledged,
+     * as during a restart of the server, only the newest further input is kept.
      *
      * @param arguments of the {@code @Input} method, without the seat.
      * @throws IllegalArgumentException if the game has no such input, or the arguments do not fit.

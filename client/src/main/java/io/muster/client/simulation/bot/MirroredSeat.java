@@ -37,6 +37,8 @@ final class MirroredSeat implements BotSeat
     private final Queue<byte[]> outputs = new ArrayDeque<>();
     private final Set<Class<?>> checkedViews = new HashSet<>();
     private volatile boolean isOpen = true;
+    /** The newest input for which the SDK had no room, or null. The script may wait for the effect of that input. */
+    private DirectBuffer waiting;
     private boolean readsChat;
     private long sentNs = System.nanoTime();
 
@@ -196,10 +198,21 @@ final class MirroredSeat implements BotSeat
 
     private void transmit(final DirectBuffer input)
     {
-        sentNs = System.nanoTime();
-        if (isOpen && link.player.input(input, 0, input.capacity()) == 0)
+        sendWaiting();
+        if (waiting != null)
         {
             link.observer.onInputDropped();
+        }
+        sentNs = System.nanoTime();
+        waiting = input;
+        sendWaiting();
+    }
+
+    private void sendWaiting()
+    {
+        if (waiting != null && (!isOpen || link.player.input(waiting, 0, waiting.capacity()) != 0))
+        {
+            waiting = null;
         }
     }
 
@@ -313,6 +326,7 @@ final class MirroredSeat implements BotSeat
     /** Acknowledges the state for a script that sends no inputs, as the SDKs do, so that its deltas stay small. */
     void poll(final long nowNs)
     {
+        sendWaiting();
         if (nowNs - sentNs >= ACK_EVERY_NS)
         {
             sentNs = nowNs;
