@@ -5,7 +5,9 @@ import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
 import io.muster.console.load.ReportOption;
 import io.muster.failover.fault.Fault;
+import io.muster.failover.fault.dungeon.DungeonLoad;
 import io.muster.failover.fault.environment.FaultRequirement;
+import io.muster.failover.fault.soak.SampleLoad;
 import io.muster.failover.fault.soak.Soak;
 import io.muster.operations.local.JvmCommandLine;
 import io.muster.operations.local.ProcessKind;
@@ -105,6 +107,10 @@ public final class DrillCommand implements MusterCommand
         "players use all features; needs PostgreSQL, except with --servers 1")
     private boolean isSoak;
 
+    @Option(names = "--dungeon", description = "--soak plays the dungeon game instead of the samples, with parties, " +
+        "an auction house and encryption")
+    private boolean isDungeon;
+
     @Option(names = "--seed", paramLabel = "S", defaultValue = "1", description = "of the faults that --soak draws")
     private long seed;
 
@@ -139,9 +145,11 @@ public final class DrillCommand implements MusterCommand
         require(List.of(0, 1, 3).contains(servers), "--servers is 0, 1 or 3, not " + servers);
         require(isSoak ? names.isEmpty() && !isAll : servers == 0, isSoak ?
             "--soak draws its own faults; omit --fault and --all" : "--servers needs --soak");
+        require(isSoak || !isDungeon, "--dungeon needs --soak");
         require(servers == 0 || !hasFronts && masters == ProcessKind.MASTER.count(),
             "--servers runs no separate nodes; omit --front and --masters");
-        final List<Fault> faults = isSoak ? List.of(new Soak(servers, seed, seconds)) : faults();
+        final List<Fault> faults = !isSoak ? faults() :
+            List.of(new Soak(isDungeon ? new DungeonLoad(players) : new SampleLoad(), servers, seed, seconds));
         final DrillSettings settings =
             new DrillSettings(faults, isAll, seconds, injections, players, masters, hasFronts, overrides);
         final DrillSandbox machine = new DrillSandbox();

@@ -215,6 +215,15 @@ class DrillIT
     }
 
     @Test
+    void shouldKeepPartiesAndRunesInTheSoakOfTheDungeon() throws Exception
+    {
+        final JsonNode row =
+            run("soak", "--soak", "--dungeon", "--servers", "1", "--seed", "7", "--injections", "2");
+
+        assertEquals("ok", row.path("verdict").asText(), row::toPrettyString);
+    }
+
+    @Test
     void shouldNameTheSettingThatAServerRejects() throws Exception
     {
         final JsonNode row = run("soak", "--soak", "--servers", "1", "--set", "foo=1");

@@ -215,9 +215,15 @@ public final class ClusterPlan
         return this;
     }
 
-    boolean isEncrypting()
+    public boolean isEncrypting()
     {
         return isEncrypting;
+    }
+
+    /** Writes the files that the nodes share, unless they exist. A server keeps the files that it finds. */
+    public void writeSecrets() throws IOException
+    {
+        new NodeConfigWriter(this).writeShared(isEncrypting);
     }
 
     /** Puts each session node and the game node with the same number into a region: the first pair, the second pair. */

@@ -8,8 +8,8 @@ import io.muster.console.load.BotScriptFile;
 import io.muster.console.report.ScriptSummary;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.failover.fault.version.DrillVersion;
 import io.muster.node.Await;
-import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.DirectCluster;
 import io.muster.operations.local.FileTrees;
 import io.muster.operations.progress.WaitNotice;
@@ -148,8 +148,7 @@ final class DungeonProject implements AutoCloseable
 
     static void deploy(final FaultyCluster cluster, final Release release)
     {
-        release.begin(new DirectCluster(cluster.processes(), cluster::processes, WaitNotice.NONE), "drill",
-            Cluster.arguments()).finish((progress) -> {}).requireDone();
+        DrillVersion.deploy(release, new DirectCluster(cluster.processes(), cluster::processes, WaitNotice.NONE));
     }
 
     /** Adds the measures of the script to a result, and returns them as a text. */

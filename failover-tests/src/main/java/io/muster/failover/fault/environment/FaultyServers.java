@@ -120,6 +120,10 @@ final class FaultyServers
         try
         {
             Files.createDirectories(plan.logs());
+            if (plan.isEncrypting() && id == 0)
+            {
+                plan.writeSecrets();
+            }
             if (id > 0 && processes.get(id) == null)
             {
                 copySecrets(Files.createDirectories(data(id).resolve("conf")));

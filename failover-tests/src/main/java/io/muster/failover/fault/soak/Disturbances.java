@@ -18,6 +18,7 @@ import io.muster.operations.cluster.DirectCluster;
 import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.progress.WaitNotice;
+import io.muster.server.release.Release;
 import io.muster.world.sql.LocalPostgres;
 
 import java.util.ArrayList;
@@ -37,12 +38,12 @@ final class Disturbances
     }
 
     /** @param database null for SQLite. */
-    static List<Disturbance> of(final int servers, final LocalPostgres database, final List<DrillVersion> versions)
+    static List<Disturbance> of(final int servers, final LocalPostgres database, final List<Release> versions)
     {
         final List<Disturbance> all = new ArrayList<>(servers == 0 ? ofNodes() : ofServers());
         final AtomicInteger deployments = new AtomicInteger();
-        all.add(new Disturbance(Part.VERSIONS, "deploy",
-            (cluster) -> versions.get(deployments.incrementAndGet() % versions.size()).deploy(direct(cluster))));
+        all.add(new Disturbance(Part.VERSIONS, "deploy", (cluster) ->
+            DrillVersion.deploy(versions.get(deployments.incrementAndGet() % versions.size()), direct(cluster))));
         all.add(Disturbance.of(Part.BACKUPS, new BackupUnderLoad()));
         if (servers != 1)
         {

@@ -1,90 +1,67 @@
 package io.muster.failover.fault.soak;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.SessionNode;
 import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.client.simulation.realm.WanderResult;
-import io.muster.client.simulation.realm.Wanderers;
-import io.muster.console.area.RealmCommand;
 import io.muster.console.load.run.ConcurrentRecorder;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.game.LoseGameNode;
 import io.muster.failover.fault.game.LoseServer;
-import io.muster.failover.fault.service.MarketRelease;
-import io.muster.failover.fault.service.TradingBots;
 import io.muster.failover.fault.store.StoreFault;
 import io.muster.failover.fault.version.DrillVersion;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.ClusterPlan;
-import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.operate.Operation;
 import io.muster.operations.operate.OperationClient;
+import io.muster.server.release.Release;
 import io.muster.world.sql.LocalPostgres;
 import org.agrona.CloseHelper;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Each injection is a round of two or three disturbances at once. Beside the drill's social players, bots wander
- * through the typed realm over WebSocket, others trade by a service, and others play in a browser.
- */
+/** Each injection is a round of two or three disturbances at once, under a {@link SoakLoad}. */
 public final class Soak implements StoreFault
 {
-    private static final int WANDERERS = 8;
-    /** A shorter soak has the same rate of trades as a soak of an hour. */
-    private static final int TRADING_S = 3_600;
     private static final int FRAMES_SHOWN = 6;
     private static final int OPERATIONS_MAX = 20;
     /** A ticket can wait through two rounds. The end of each round checks that the players are back. */
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(2);
-    private static final List<String> STATES = List.of("int a;", "int a; int b;", "int a; int b; int c;");
     /** Errors that no other disturbance excuses, such as a backup whose replay has another digest. */
     private static final Set<ErrorCode> WRONG_DATA = Set.of(ErrorCode.REPLICAS_DIFFER, ErrorCode.LOG_CORRUPT);
     /** Low limits, so that the files reach them early in the run. */
     private static final Map<String, String> CAPTURE = Map.of("capture.max", "8m", "capture.roll", "1m");
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final List<DrillVersion> versions = new ArrayList<>();
     private final Map<String, Integer> injected = new TreeMap<>();
-    private final AtomicBoolean isWandering = new AtomicBoolean(true);
-    private final BrowserBots browsers = new BrowserBots();
+    private final SoakLoad load;
     private final int servers;
     private final long seed;
     private final int seconds;
     private int rounds;
     private int ineffective;
-    private Path folder;
+    private List<Release> versions;
     private LocalPostgres database;
     private SoakSchedule schedule;
     private ConcurrentRecorder recorder;
     private ResourceWatch resources;
-    private TradingBots traders;
-    private CompletableFuture<WanderResult> wanderers;
 
     /** @param servers processes of {@code serve}; 0 for separate nodes. A single server has SQLite. */
-    public Soak(final int servers, final long seed, final int seconds)
+    public Soak(final SoakLoad load, final int servers, final long seed, final int seconds)
     {
+        this.load = load;
         this.servers = servers;
         this.seed = seed;
         this.seconds = seconds;
@@ -135,31 +112,17 @@ public final class Soak implements StoreFault
     @Override
     public List<String> expectedLogLines()
     {
-        return Stream.of(LoseGameNode.killed(), LoseServer.killed())
-            .flatMap((fault) -> fault.expectedLogLines().stream()).toList();
+        return Stream.of(LoseGameNode.killed().expectedLogLines(), LoseServer.killed().expectedLogLines(),
+            load.expectedLogLines()).flatMap(List::stream).toList();
     }
 
     @Override
     public void prepare(final ClusterPlan plan)
     {
-        try
-        {
-            folder = Files.createTempDirectory("muster-soak-");
-            for (final String fields : STATES)
-            {
-                versions.add(DrillVersion.withRealm(
-                    folder.resolve("v" + versions.size()), fields, MarketRelease.FIRST.source(false)));
-            }
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        versions = load.prepare(plan);
         plan.withAllKinds().capturing().with(ProcessKind.SESSION, "session.datagrams", "true")
             .with(ProcessKind.MASTER, "master.snapshotInterval", "1m").with(ProcessKind.MASTER, "master.segment", "8m")
-            .with(ProcessKind.GAME, "game.durable", servers == 1 ? "\"arena,connect-four,realm\"" : "\"\"");
-        // A strict server would switch the sample games and their queues off at the first deployment.
-        plan.with(ProcessKind.MASTER, "master.strict", "false");
+            .with(ProcessKind.GAME, "game.durable", "\"" + (servers == 1 ? load.games() : "") + "\"");
         Stream.of(ProcessKind.SESSION, ProcessKind.GAME, ProcessKind.MATCH)
             .forEach((kind) -> CAPTURE.forEach((name, value) -> plan.with(kind, name, value)));
         if (servers != 1)
@@ -172,13 +135,19 @@ public final class Soak implements StoreFault
     }
 
     @Override
+    public void setUp(final FaultyCluster cluster)
+    {
+        DrillVersion.deploy(versions.get(0), Disturbances.direct(cluster));
+        load.setUp(cluster);
+    }
+
+    @Override
     public void preparePlayers(final PlayerSimulationSettings players)
     {
         StoreFault.super.preparePlayers(players);
-        players.isSocial = true;
+        load.preparePlayers(players);
         players.mayLackWorldNodes = true;
         players.gapsSpanReconnects = true;
-        players.requestPauseNs = TimeUnit.SECONDS.toNanos(1);
         players.durationNs = TimeUnit.SECONDS.toNanos(Math.max(1, seconds));
         players.timeoutNs = PATIENCE_NS;
         players.seed = seed;
@@ -188,15 +157,7 @@ public final class Soak implements StoreFault
     public void begin(final FaultyCluster cluster, final ConcurrentRecorder recorder)
     {
         this.recorder = recorder;
-        versions.get(0).deploy(Disturbances.direct(cluster));
-        RealmCommand.defineAreas(Disturbances.direct(cluster));
-        final List<String> urls = cluster.sessions().stream()
-            .map((node) -> "ws://" + node.spec().host() + ":" + node.spec().webSocketPort()).toList();
-        browsers.start(urls.get(0));
-        final List<SessionNode> webSockets = urls.stream().map(SessionNode::of).toList();
-        wanderers = CompletableFuture.supplyAsync(
-            () -> Wanderers.run(webSockets, WANDERERS, (transfers) -> isWandering.get()), threads);
-        traders = new TradingBots(cluster.processes().playerEndpoints(), Math.max(seconds, TRADING_S));
+        load.begin(cluster, seconds);
         schedule = new SoakSchedule(Disturbances.of(servers, database, versions), seed);
         resources = new ResourceWatch(cluster, recorder);
     }
@@ -283,24 +244,18 @@ public final class Soak implements StoreFault
     @Override
     public String end(final FaultyCluster cluster, final ObjectNode json)
     {
-        isWandering.set(false);
         resources.check(json.putObject("resources"), cluster::addViolation);
         final int faults = injected.values().stream().mapToInt(Integer::intValue).sum();
         injected.forEach(json.put("seed", seed).put("servers", servers).put("seconds", seconds)
             .put("rounds", rounds).put("injected", faults).put("withoutEffect", ineffective).putObject("byName")::put);
-        final String trades = traders.check(cluster::addViolation);
-        final WanderResult wandered = wanderers.join();
-        wandered.violations().forEach(cluster::addViolation);
-        return String.join("\n", faults + " faults and operations had an effect, in " + rounds + " injections.",
-            trades + ".", wandered.sentence(), browsers.check(cluster::addViolation));
+        return faults + " faults and operations had an effect, in " + rounds + " injections.\n" +
+            load.end(cluster, json);
     }
 
     @Override
     public void release()
     {
-        isWandering.set(false);
         threads.shutdown();
-        CloseHelper.closeAll(resources, browsers, traders, database);
-        Optional.ofNullable(folder).ifPresent(FileTrees::delete);
+        CloseHelper.closeAll(resources, load, database);
     }
 }

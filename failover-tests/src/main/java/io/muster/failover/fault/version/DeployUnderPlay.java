@@ -124,7 +124,8 @@ public final class DeployUnderPlay implements StoreFault
     {
         deploy(1, () -> {});
         MarketRelease.requireRefusal(
-            faulty, () -> careless.deploy(cluster), "document book", "timer Due", "method market.act");
+            faulty, () -> DrillVersion.deploy(careless.release(), cluster),
+            "document book", "timer Due", "method market.act");
         LoseGameNode.killed().inject(faulty);
         faulty.awaitAllHealthy();
         deploy(2, () -> faulty.kill(faulty.awaitLeader()));

@@ -60,8 +60,8 @@ public record DrillVersion(Release release, GameShape shape)
         return build(project, fields, List.of("Arena$Type", "ConnectFour$Type", "RealmType"));
     }
 
-    /** Deploys this version, and returns evidence. */
-    public String deploy(final Cluster cluster)
+    /** Deploys a version, and returns evidence. */
+    public static String deploy(final Release release, final Cluster cluster)
     {
         release.begin(cluster, "drill", Cluster.arguments()).finish((progress) -> {}).requireDone();
         return release.name() + " deployed";
