@@ -50,7 +50,8 @@ public interface Game extends LegacyGame
 
     /**
      * Decides if a player may take a free seat. Must not change the state of the game. The members of a group that
-     * arrives together are all asked before the first joins, and none joins if one is declined.
+     * arrives together are all asked before the first joins, and none joins if one is declined. With the edition, the
+     * players of a new match are such a group.
      *
      * @param seat from 0 to {@link Stage#seatsMax()} - 1.
      * @return false to decline; the player receives a refusal. {@link Stage#decline} adds a reason to it.

@@ -130,6 +130,17 @@ final class FollowedSeats
         return operations.get(operationId, "state") == OperationState.DONE.value();
     }
 
+    /** True if the engine keeps a user beyond the present entry, although its time is over. */
+    boolean awaitsArrival(final ModelUser user)
+    {
+        return !user.isSeated() && users.get(user.id, "id") != 0;
+    }
+
+    long seatGraceMsOf(final ModelUser user)
+    {
+        return 1_000 * instances.get(users.get(user.id, "instance"), "grace-seconds");
+    }
+
     /** Takes the instances and the offered seats from the engine, at the end of an entry. */
     void finish()
     {

@@ -93,7 +93,10 @@ final class ModelDeadlines
         final long seatGraceMs = user.instance != null && !user.isSpectator() ? user.instance.graceMs : 0;
         if (awayMs >= Math.max(seatGraceMs, model.settings.graceMs()))
         {
-            users.remove(user);
+            if (model.followed == null || user.instance == null || !model.followed.awaitsArrival(user))
+            {
+                users.remove(user);
+            }
         }
         else if (seatGraceMs != 0 && awayMs >= seatGraceMs && user.isSeated() && model.followed == null)
         {

@@ -242,7 +242,18 @@ final class ModelUsers
 
     void logOut(final ModelNode from, final ModelUser user, final long connection)
     {
-        remove(user);
+        if (model.followed != null && model.followed.awaitsArrival(user))
+        {
+            if (user.session != null)
+            {
+                detach(user);
+            }
+            user.detachedMs = model.nowMs - Math.max(model.settings.graceMs(), model.followed.seatGraceMsOf(user));
+        }
+        else
+        {
+            remove(user);
+        }
         sendLeft(from, user, connection, 0);
     }
 

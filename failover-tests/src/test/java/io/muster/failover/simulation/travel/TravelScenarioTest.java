@@ -186,6 +186,23 @@ class TravelScenarioTest
     }
 
     @ParameterizedTest
+    @ValueSource(ints = { 0, 2, 4, 6, 8, 12 })
+    void shouldSendNobodyBackAtALogoutAfterTheJoins(final int afterMs)
+    {
+        meetInTown();
+        sendAndRun(0);
+        runUntil(() -> phaseOf(2) == LEAVING);
+        world.run(afterMs);
+
+        party.get(2).quit();
+        party.get(2).logOut();
+
+        party = party.subList(0, 2);
+        expectArrivalOrRefusal();
+        assertEquals(travel.rules.joined.isEmpty(), areTogetherIn(TravelGame.TOWN));
+    }
+
+    @ParameterizedTest
     @MethodSource("kills")
     void shouldKeepThePartyTogetherWhenAProcessIsKilled(final String process, final int afterMs)
     {

@@ -50,7 +50,8 @@ import static io.muster.master.engine.slab.Slab.NONE;
  * target, but the game gets the offers only together, so that it can decline them before anybody joins.
  * <p>
  * A failure in any phase frees all seats in the target, and the members that have left return to their sources. The
- * record of such a member stays until its transfer has ended, since the return carries the code to its game.
+ * record of such a member stays until its transfer has ended, since the return carries the code to its game. A logout
+ * in the last phase is no failure, but waits for the end of the journey.
  */
 final class Journeys implements JourneyKeeper
 {
@@ -350,9 +351,15 @@ final class Journeys implements JourneyKeeper
     }
 
     @Override
+    public boolean isArriving(final int user)
+    {
+        return travellers.isIn(travellers.of(user), ARRIVING);
+    }
+
+    @Override
     public IntArrayList arrivingWith(final int user)
     {
-        if (!travellers.isIn(travellers.of(user), ARRIVING))
+        if (!isArriving(user))
         {
             return null;
         }

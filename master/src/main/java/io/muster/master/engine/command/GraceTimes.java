@@ -4,6 +4,7 @@ import io.muster.codecs.SeatReason;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.directory.UserFields;
 import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.UserEvents;
@@ -61,6 +62,14 @@ public final class GraceTimes
         }
     }
 
+    /** Lets the time of a detached user end at the next tick, or at the first tick after its arrival. */
+    void endSoon(final int user)
+    {
+        users.beginOwnGrace(user);
+        users.table().slab().put(
+            user, UserFields.DETACHED_MS, clock.nowMs() - Math.max(settings.inForce().graceMs(), seatGraceMsOf(user)));
+    }
+
     void expire()
     {
         users.visitDetachedSince(clock.nowMs() - settings.inForce().graceMs(), remove);
@@ -76,6 +85,11 @@ public final class GraceTimes
 
     private void examine(final int user)
     {
+        if (seats.journeys().isArriving(user))
+        {
+            return;
+        }
+
         final long awayMs = clock.nowMs() - users.detachedMs(user);
         final long seatGraceMs = seatGraceMsOf(user);
         final boolean isLate = awayMs >= settings.inForce().graceMs();

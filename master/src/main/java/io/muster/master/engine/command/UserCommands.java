@@ -241,9 +241,29 @@ public final class UserCommands
         final int user = users.byId(command.userId());
         if (user != UserDirectory.NONE && mayLeave(user, from, command))
         {
-            remove(user);
+            if (seats.journeys().isArriving(user))
+            {
+                removeAfterArrival(user);
+            }
+            else
+            {
+                remove(user);
+            }
             userEvents.userLeft(from, command.connectionId(), command.userId());
         }
+    }
+
+    /**
+     * The game may have let all members of the journey join, and have charged them. So the journey goes on, and the
+     * game sees this player leave.
+     */
+    private void removeAfterArrival(final int user)
+    {
+        if (!users.isDetached(user))
+        {
+            detach(user);
+        }
+        graceTimes.endSoon(user);
     }
 
     /** True if the user was not attached again since the player logged out. Its session node may be lost. */

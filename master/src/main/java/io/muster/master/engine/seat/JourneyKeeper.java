@@ -45,6 +45,9 @@ public interface JourneyKeeper
     /** True if a user waits in its target for the other members, and has no offer yet. */
     boolean isHeld(int user);
 
+    /** True if the game has the offers of a user's journey, and has not answered them all. */
+    boolean isArriving(int user);
+
     /** Returns all members of a user's journey once they have their offers, or null. Valid until the next call. */
     IntArrayList arrivingWith(int user);
 

@@ -186,8 +186,8 @@ class FromAnAreaTest
     }
 
     @ParameterizedTest
-    @CsvSource({ "1, false, ''", "1, true, ''", "0, false, '1 in 1, 3 in 1'" })
-    void shouldBeginNoMatchOfTheEditionWithoutAPlayerThatLogsOut(
+    @CsvSource({ "1, false, ''", "1, true, '1 in 1, 3 in 1'", "0, false, '1 in 1, 3 in 1'" })
+    void shouldCallAMatchOfTheEditionOffAtALogoutOnlyUntilTheGameHasTheOffers(
         final int edition, final boolean isOffered, final String seats)
     {
         final byte[] games = listOf(new DescribeGameEncoder().wrapAndApplyHeader(it.buffer, 0, it.header).types(0)
@@ -202,12 +202,14 @@ class FromAnAreaTest
         }
         it.send(it.session, (batch) -> batch.leave(2, 12));
         it.start(1);
-        it.accept(1, 1, 3);
+        it.advance(100);
+        it.accept(1, isOffered ? new int[]{ 1, 2, 3 } : new int[]{ 1, 3 });
+        it.advance(100);
 
-        assertEquals(seats, IntStream.of(1, 3).filter((id) -> it.instanceOf(id) != 0)
+        assertEquals(seats, IntStream.of(1, 2, 3).filter((id) -> it.instanceOf(id) != 0)
             .mapToObj((id) -> id + " in " + it.instanceOf(id)).collect(Collectors.joining(", ")));
         it.placeAgain(1, 3);
-        assertEquals(List.of("NONE", edition == 0 ? "TICKET_STALE" : "NONE"), it.toMatch.take());
+        assertEquals(List.of("NONE", seats.isEmpty() ? "NONE" : "TICKET_STALE"), it.toMatch.take());
     }
 
     @ParameterizedTest
