@@ -8,8 +8,8 @@ import java.util.TreeMap;
 
 /**
  * The attributes that a player has put into its matchmaking ticket, such as a role or a map. They come from the player,
- * and only those that the queue's rules use have been checked. A rating is not among them: see
- * {@link Account#rating}. Immutable and thread-safe.
+ * and only those that the queue's rules use have been checked. Read a rating with
+ * {@link Account#rating} instead. Immutable and thread-safe.
  * <pre>
  *   final String role = player.ticket().string("role", "any");
  * </pre>

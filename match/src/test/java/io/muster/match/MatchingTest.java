@@ -75,6 +75,19 @@ class MatchingTest
     }
 
     @Test
+    void shouldRemoveAClaimedRatingThatIsNoNumber()
+    {
+        final String rules = teams(1, 1, NEAR, "").json.toString().replace("\"default\":0", "'source':'rating'");
+        final UnsafeBuffer message =
+            new UnsafeBuffer(new PlayerAttributes().number("level", 7).string("n", "9999").string("s", "x").encode());
+
+        final int length = new QueueDefinition(MatchFixture.json(rules)).rules.reader.correctRatings(message, 1_400);
+
+        assertEquals(
+            new PlayerAttributes().number("level", 7).string("s", "x").encode(), new UnsafeBuffer(message, 0, length));
+    }
+
+    @Test
     void should12MatchTheExtremesAtTheLastStepAndPredictTheirWait()
     {
         final OfflineRun run = run(teams(1, 1, NEAR, step("maxDistance", 3_000)),

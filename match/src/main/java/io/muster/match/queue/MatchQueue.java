@@ -224,10 +224,9 @@ public final class MatchQueue
     {
         final int length = attributes.capacity();
         member.attributes = member.attributes.length < length ? new byte[length] : member.attributes;
-        member.attributeBytes = (short)length;
         attributes.getBytes(0, member.attributes, 0, length);
         kept.wrap(member.attributes, 0, length);
-        rules.reader.correctRatings(kept, rating);
+        member.attributeBytes = (short)rules.reader.correctRatings(kept, rating);
     }
 
     private void assemble(final Member member)

@@ -2,6 +2,7 @@ package io.muster.match.ticket;
 
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ShortGroupEncoder;
 import io.muster.codecs.TicketAttributesDecoder;
 import io.muster.codecs.ValueKind;
 import io.muster.codecs.frame.Flow;
@@ -39,6 +40,7 @@ public final class AttributeReader
 
     private final TicketAttributesDecoder decoder = new TicketAttributesDecoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ShortGroupEncoder dimensions = new ShortGroupEncoder();
     private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
     private final PackedUuids uuids = new PackedUuids();
     private final byte[] digits = new byte[20];
@@ -167,24 +169,46 @@ public final class AttributeReader
         return isValid;
     }
 
-    /** Replaces each number that a player has sent under the name of a rating, since a game might trust it. */
-    public void correctRatings(final MutableDirectBuffer validMessage, final double rating)
+    /**
+     * Corrects what a player has sent under the name of a rating, since a game might trust it. A number becomes the
+     * real rating, and any other value is removed.
+     *
+     * @return the remaining length of the message.
+     */
+    public int correctRatings(final MutableDirectBuffer validMessage, final double rating)
     {
-        for (final TicketAttributesDecoder.AttributesDecoder entry :
-            decoder.wrapAndApplyHeader(validMessage, 0, header).attributes())
+        final int groupAt = decoder.wrapAndApplyHeader(validMessage, 0, header).limit();
+        final TicketAttributesDecoder.AttributesDecoder group = decoder.attributes();
+        int kept = 0;
+        int end = decoder.limit();
+        while (group.hasNext())
         {
-            final TicketAttributesDecoder.AttributesDecoder.ValuesDecoder entries = entry.values();
+            final int start = decoder.limit();
+            final boolean isNumber = group.next().kind() == ValueKind.NUMBER;
+            final TicketAttributesDecoder.AttributesDecoder.ValuesDecoder entries = group.values();
             final int first = decoder.limit();
             while (entries.hasNext())
             {
                 entries.next().sbeSkip();
             }
-            entry.wrapName(text);
-            if (entries.count() > 0 && ratingNames.contains(TextHash.of(text)))
+            group.wrapName(text);
+            final boolean isClaim = ratingNames.contains(TextHash.of(text));
+            if (isClaim && (!isNumber || entries.count() != 1))
+            {
+                continue;
+            }
+            if (isClaim)
             {
                 validMessage.putDouble(first, rating, ByteOrder.LITTLE_ENDIAN);
             }
+            validMessage.putBytes(end, validMessage, start, decoder.limit() - start);
+            end += decoder.limit() - start;
+            kept++;
         }
+        dimensions.wrap(validMessage, groupAt).numInGroup(kept);
+        final int rest = validMessage.capacity() - decoder.limit();
+        validMessage.putBytes(end, validMessage, decoder.limit(), rest);
+        return end + rest;
     }
 
     private boolean storeRegion(final long hash)
