@@ -223,6 +223,7 @@ class MusterTest
         assertEquals(3, run((name + " --data " + folder).split(" ")));
 
         assertEquals(
-            "muster: M0204 no cluster is up in " + folder + "\nhint: ./muster up starts one\n", err.toString());
+            "muster: M0204 no cluster is up in " + folder + "\nhint: ./muster up starts one; --data names another " +
+            "directory, such as my-game/.muster of dev\n", err.toString());
     }
 }

@@ -48,6 +48,8 @@ public final class ManualServer implements AutoCloseable
         // Another release has other pages at the same addresses.
         router.route().handler(StaticHandler.create(FileSystemAccess.ROOT, site.toString())
             .setDefaultContentEncoding("UTF-8").setCachingEnabled(false));
+        router.errorHandler(404, (failed) -> failed.response().setStatusCode(404)
+            .sendFile(site.resolve("404.html").toString()).onFailure((missing) -> failed.end()));
         // A browser that leaves a page ends its downloads, and the router would print each as an error.
         router.errorHandler(500, (failed) -> failed.request().connection().close());
         try

@@ -42,6 +42,8 @@ class ManualServerTest
 
             assertEquals("Grüße", get(url).body());
             assertEquals(404, get(url + "%2e%2e/beside.html").statusCode());
+            Files.writeString(home.resolve(site).resolve("404.html"), "not here");
+            assertEquals("not here", get(url + "docs/nothing").body());
         }
     }
 
