@@ -98,6 +98,14 @@ class Release022749eTest
     }
 
     @Test
+    void shouldReportTheTimeInWhichNothingWasRecorded()
+    {
+        final String statistics = release.run("log", "stat", "data/master-0");
+
+        assertTrue(statistics.matches("(?s).*half a second: 1\n +744 ms from .*position 32,128\n.*"), statistics);
+    }
+
+    @Test
     void shouldReplayTheIncidentToTheStatesOfItsLog() throws IOException
     {
         final Incident incident = Incident.read(release.path("incident.muster"));
