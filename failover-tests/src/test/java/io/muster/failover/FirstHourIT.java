@@ -185,8 +185,15 @@ class FirstHourIT
     {
         final TestPlayer player = login(name);
         player.player().create("my-game", 0);
-        await(player + " to receive " + output, () -> player.shown().equals(output));
+        Await.until(SHOWN_S, () -> player + " to receive " + output + "\n" + gameLogs(),
+            () -> poll() && player.shown().equals(output));
         return player;
+    }
+
+    private List<String> gameLogs()
+    {
+        return BackgroundCluster.find(folder.resolve("data")).nodes(ProcessKind.GAME).stream()
+            .map((node) -> node.logText()).toList();
     }
 
     private TestPlayer login(final String name)

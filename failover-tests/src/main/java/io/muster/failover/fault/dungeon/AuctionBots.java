@@ -54,6 +54,8 @@ final class AuctionBots implements AutoCloseable
     private final CompletableFuture<Void> trading;
     private final int runePrice;
     private volatile boolean isStopped;
+    /** When a lot was last taken back. A long run leaves thousands of lots, and a page lists six. */
+    private long progressNs;
     private int sales;
     private int rushes;
     private int unknown;
@@ -161,7 +163,7 @@ final class AuctionBots implements AutoCloseable
 
     private CompletableFuture<JsonNode> cancel(final int index, final String lot)
     {
-        return call(index, "auctions.cancel", Map.of("lot", lot), -1, (ignored) -> {});
+        return call(index, "auctions.cancel", Map.of("lot", lot), -1, (ignored) -> progressNs = System.nanoTime());
     }
 
     /** @param other whose gold the call may change beside the caller's; -1 if it changes no gold for good. */
@@ -204,9 +206,9 @@ final class AuctionBots implements AutoCloseable
     {
         isStopped = true;
         trading.join();
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_S / 2);
+        progressNs = System.nanoTime();
         List<String> wrong = audit();
-        while (!wrong.isEmpty() && System.nanoTime() - deadlineNs < 0)
+        while (!wrong.isEmpty() && System.nanoTime() - progressNs < TimeUnit.SECONDS.toNanos(WAIT_S / 2))
         {
             wrong = audit();
         }
