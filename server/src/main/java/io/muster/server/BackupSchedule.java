@@ -6,6 +6,7 @@ import io.muster.node.alert.NodeAlerts;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.MemoryLimit;
+import io.muster.node.machine.Preflight;
 import io.muster.node.settings.Settings;
 import io.muster.node.time.RunClock;
 import io.muster.operations.local.JvmCommandLine;
@@ -212,7 +213,7 @@ final class BackupSchedule implements AutoCloseable
         final String name = "backup " + arguments.get(0);
         try
         {
-            final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            final Process process = Preflight.start(new ProcessBuilder(command).redirectErrorStream(true));
             MemoryLimit.endFirst(process);
             final AtomicReference<String> error = new AtomicReference<>();
             final Thread logger = new Thread(() -> log(process, error), "backup-log");

@@ -95,8 +95,8 @@ public record ClassCache(Path directory)
             final List<String> command = new ArrayList<>(jvm);
             command.addAll(List.of("-Xshare:dump", "-XX:SharedClassListFile=" + classes, FILE_FLAG + draft,
                 "-cp", String.join(File.pathSeparator, program.entries(true))));
-            final Process dump = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile())
-                .start();
+            final Process dump =
+                Preflight.start(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()));
             if (dump.onExit().join().exitValue() != 0)
             {
                 Files.deleteIfExists(draft);

@@ -55,7 +55,7 @@ public final class Preflight
     }
 
     /** Checks that no process uses a TCP port. Port 0 is always free. */
-    public static void checkTcpPort(final String host, final int port)
+    public static synchronized void checkTcpPort(final String host, final int port)
     {
         try (ServerSocket socket = new ServerSocket())
         {
@@ -76,7 +76,7 @@ public final class Preflight
     }
 
     /** Checks a UDP port and returns it, or returns a free port for 0. */
-    public static int resolveUdpPort(final String host, final int port)
+    public static synchronized int resolveUdpPort(final String host, final int port)
     {
         try (DatagramChannel channel = DatagramChannel.open())
         {
@@ -87,6 +87,15 @@ public final class Preflight
         {
             throw notBound("UDP", host, port, ex);
         }
+    }
+
+    /**
+     * Starts a process, but not during the check of a port. A new process has all sockets of its parent for a moment,
+     * so the checked port would still be in use when the node binds it.
+     */
+    public static synchronized Process start(final ProcessBuilder process) throws IOException
+    {
+        return process.start();
     }
 
     /** Checks the free space of the disk for a path, which need not exist yet. */

@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -34,6 +35,32 @@ class PreflightTest
             assertRefused(ErrorCode.PORT_IN_USE, "TCP port " + port + " of 127.0.0.1 is in use",
                 () -> Preflight.checkTcpPort(HOST, port));
         }
+    }
+
+    @Test
+    void shouldLeaveNoCheckedPortToAProcessThatStartsMeanwhile() throws Exception
+    {
+        // Other test runs on this machine have other addresses.
+        final long pid = ProcessHandle.current().pid();
+        final String host = "127.77." + pid / 250 % 250 + "." + (1 + pid % 250);
+        final FutureTask<Integer> starts = new FutureTask<>(() ->
+        {
+            int failures = 0;
+            for (int i = 0; i < 50; i++)
+            {
+                failures += Preflight.start(new ProcessBuilder("true")).waitFor();
+            }
+            return failures;
+        });
+
+        new Thread(starts).start();
+        while (!starts.isDone())
+        {
+            Preflight.checkTcpPort(host, 19_555);
+            Preflight.checkUdpPort(host, 19_555);
+        }
+
+        assertEquals(0, starts.get());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.muster.server.project;
 
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Preflight;
 import io.muster.node.platform.Platform;
 
 import java.io.IOException;
@@ -33,8 +34,8 @@ enum BuildTool
         command.addAll(List.of(arguments));
         // The tool prints nothing, and may download for minutes.
         System.err.println("Building " + root + " with " + title + " ...");
-        final Process tool =
-            new ProcessBuilder(command).directory(root.toFile()).inheritIO().redirectInput(Platform.NO_INPUT).start();
+        final Process tool = Preflight.start(
+            new ProcessBuilder(command).directory(root.toFile()).inheritIO().redirectInput(Platform.NO_INPUT));
         final Thread stop = new Thread(tool::destroy, "stop-build");
         Runtime.getRuntime().addShutdownHook(stop);
         final int status = tool.onExit().join().exitValue();

@@ -3,6 +3,7 @@ package io.muster.server.project;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Preflight;
 import io.muster.node.platform.Platform;
 import io.muster.node.settings.Settings;
 
@@ -164,7 +165,7 @@ public final class PageTools implements AutoCloseable
     {
         try
         {
-            return command.start();
+            return Preflight.start(command);
         }
         catch (final IOException ex)
         {
