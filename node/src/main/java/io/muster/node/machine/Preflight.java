@@ -7,7 +7,7 @@ import io.muster.node.name.HostAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,9 +55,10 @@ public final class Preflight
     }
 
     /** Checks that no process uses a TCP port. Port 0 is always free. */
-    public static synchronized void checkTcpPort(final String host, final int port)
+    public static void checkTcpPort(final String host, final int port)
     {
-        try (ServerSocket socket = new ServerSocket())
+        // A socket that does not listen blocks nobody, even if a process that a library starts just now inherits it.
+        try (Socket socket = new Socket())
         {
             // Connections in TIME_WAIT do not occupy the port.
             socket.setReuseAddress(true);
@@ -90,8 +91,8 @@ public final class Preflight
     }
 
     /**
-     * Starts a process, but not during the check of a port. A new process has all sockets of its parent for a moment,
-     * so the checked port would still be in use when the node binds it.
+     * Starts a process, but not during the check of a UDP port. A new process has all sockets of its parent for a
+     * moment, so the checked port would still be in use when the node binds it.
      */
     public static synchronized Process start(final ProcessBuilder process) throws IOException
     {

@@ -4,6 +4,8 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,6 +14,7 @@ import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
+import java.util.function.ObjIntConsumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -37,8 +40,9 @@ class PreflightTest
         }
     }
 
-    @Test
-    void shouldLeaveNoCheckedPortToAProcessThatStartsMeanwhile() throws Exception
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void shouldLeaveNoCheckedPortToAProcessThatStartsMeanwhile(final boolean isUdp) throws Exception
     {
         // Other test runs on this machine have other addresses.
         final long pid = ProcessHandle.current().pid();
@@ -48,16 +52,17 @@ class PreflightTest
             int failures = 0;
             for (int i = 0; i < 50; i++)
             {
-                failures += Preflight.start(new ProcessBuilder("true")).waitFor();
+                final ProcessBuilder process = new ProcessBuilder("true");
+                failures += (isUdp ? Preflight.start(process) : process.start()).waitFor();
             }
             return failures;
         });
+        final ObjIntConsumer<String> check = isUdp ? Preflight::checkUdpPort : Preflight::checkTcpPort;
 
         new Thread(starts).start();
         while (!starts.isDone())
         {
-            Preflight.checkTcpPort(host, 19_555);
-            Preflight.checkUdpPort(host, 19_555);
+            check.accept(host, 19_555);
         }
 
         assertEquals(0, starts.get());
