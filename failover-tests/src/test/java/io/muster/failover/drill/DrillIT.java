@@ -75,7 +75,7 @@ class DrillIT
     @Test
     void shouldKeepPartiesTogetherAndSaveLootOnceInTheDungeon() throws Exception
     {
-        assertNothingIsLost(drill("dungeon"));
+        assertNothingIsLost(runWithin(2 * END_S, "dungeon", "--fault", "dungeon"));
     }
 
     @Test
