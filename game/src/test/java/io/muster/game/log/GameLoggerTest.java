@@ -5,6 +5,7 @@ import io.muster.game.runner.GameLogs;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -35,7 +36,11 @@ class GameLoggerTest
     @Test
     void shouldCutALongMessageAndALongTrace()
     {
-        run(log, () -> logger.log(INFO, "x".repeat(1 << 20), new Error()));
+        final Error error = new Error();
+        error.setStackTrace(
+            Collections.nCopies(2 * GameLogger.FRAMES_MAX, error.getStackTrace()[0]).toArray(StackTraceElement[]::new));
+
+        run(log, () -> logger.log(INFO, "x".repeat(1 << 20), error));
 
         assertEquals("INFO Hall: " + "x".repeat(GameLogger.MESSAGE_CHARS_MAX) + "...", lines.get(0));
         assertEquals(List.of("\t\t..."), lines.subList(2 + GameLogger.FRAMES_MAX, lines.size()));
