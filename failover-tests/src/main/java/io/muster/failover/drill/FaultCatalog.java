@@ -102,7 +102,7 @@ final class FaultCatalog
         SuspendGameNode.paused(),
         SuspendGameNode.cutFromMasters(7),
         SuspendGameNode.cutFromMasters(25),
-        new MoveInstances(),
+        new MoveInstances("arena"),
         new KillsDuringTransfers(),
         new RollingRestart(),
         new BackupUnderLoad(),

@@ -29,9 +29,9 @@ public final class DungeonLoad implements SoakLoad
     }
 
     @Override
-    public String games()
+    public List<String> games()
     {
-        return "town,dungeon";
+        return List.of("town", "dungeon");
     }
 
     @Override

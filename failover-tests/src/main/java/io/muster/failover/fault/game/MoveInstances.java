@@ -11,6 +11,13 @@ import io.muster.operations.progress.WaitNotice;
 /** Moves each arena to the other game node. The play gap is the pause of a move, with the wait for a tick. */
 public final class MoveInstances implements Fault
 {
+    private final String game;
+
+    public MoveInstances(final String game)
+    {
+        this.game = game;
+    }
+
     @Override
     public String name()
     {
@@ -20,7 +27,7 @@ public final class MoveInstances implements Fault
     @Override
     public String description()
     {
-        return "every arena moves to the other game node";
+        return "every " + game + " moves to the other game node";
     }
 
     @Override
@@ -34,10 +41,10 @@ public final class MoveInstances implements Fault
     {
         final DirectCluster direct = new DirectCluster(cluster.processes(), cluster::processes, WaitNotice.NONE);
         cluster.notifyPlayers();
-        final long moved = direct.rows("instances", "type=arena state=running", null, Integer.MAX_VALUE).stream()
-            .filter((row) -> tryMove(direct, row.path("id").asText())).count();
-        IneffectiveFaultException.unless(moved > 0, "no arena has moved");
-        return moved + " arenas have moved";
+        final long moved = direct.rows("instances", "type=" + game + " state=running", null, Integer.MAX_VALUE)
+            .stream().filter((row) -> tryMove(direct, row.path("id").asText())).count();
+        IneffectiveFaultException.unless(moved > 0, "no " + game + " has moved");
+        return moved + " " + game + "s have moved";
     }
 
     /** A round may end at any time, and its instance with it. */

@@ -37,8 +37,12 @@ final class Disturbances
     {
     }
 
-    /** @param database null for SQLite. */
-    static List<Disturbance> of(final int servers, final LocalPostgres database, final List<Release> versions)
+    /**
+     * @param database null for SQLite.
+     * @param moved    the game whose instances change their node.
+     */
+    static List<Disturbance> of(
+        final int servers, final LocalPostgres database, final List<Release> versions, final String moved)
     {
         final List<Disturbance> all = new ArrayList<>(servers == 0 ? ofNodes() : ofServers());
         final AtomicInteger deployments = new AtomicInteger();
@@ -51,7 +55,7 @@ final class Disturbances
             all.add(Disturbance.of(Part.MASTERS, ChangeLeader.demotion()));
             all.add(Disturbance.of(Part.SESSION_NODES, new DrainNode(ProcessKind.SESSION)));
             // A moved game has no standby for a second, so its server must not be killed then.
-            all.add(Disturbance.of(servers == 0 ? Part.GAME_NODES : Part.SERVERS, new MoveInstances()));
+            all.add(Disturbance.of(servers == 0 ? Part.GAME_NODES : Part.SERVERS, new MoveInstances(moved)));
         }
         if (database != null)
         {

@@ -44,9 +44,9 @@ public final class SampleLoad implements SoakLoad
     private CompletableFuture<WanderResult> wanderers;
 
     @Override
-    public String games()
+    public List<String> games()
     {
-        return "arena,connect-four,realm";
+        return List.of("arena", "connect-four", "realm");
     }
 
     @Override

@@ -122,7 +122,7 @@ public final class Soak implements StoreFault
         versions = load.prepare(plan);
         plan.withAllKinds().capturing().with(ProcessKind.SESSION, "session.datagrams", "true")
             .with(ProcessKind.MASTER, "master.snapshotInterval", "1m").with(ProcessKind.MASTER, "master.segment", "8m")
-            .with(ProcessKind.GAME, "game.durable", "\"" + (servers == 1 ? load.games() : "") + "\"");
+            .with(ProcessKind.GAME, "game.durable", "\"" + (servers == 1 ? String.join(",", load.games()) : "") + "\"");
         Stream.of(ProcessKind.SESSION, ProcessKind.GAME, ProcessKind.MATCH)
             .forEach((kind) -> CAPTURE.forEach((name, value) -> plan.with(kind, name, value)));
         if (servers != 1)
@@ -158,7 +158,7 @@ public final class Soak implements StoreFault
     {
         this.recorder = recorder;
         load.begin(cluster, seconds);
-        schedule = new SoakSchedule(Disturbances.of(servers, database, versions), seed);
+        schedule = new SoakSchedule(Disturbances.of(servers, database, versions, load.games().get(0)), seed);
         resources = new ResourceWatch(cluster, recorder);
     }
 

@@ -11,8 +11,8 @@ import java.util.List;
 /** The games and the players that a {@link Soak} disturbs. */
 public interface SoakLoad extends AutoCloseable
 {
-    /** The games that must survive the kill of a single server, separated by commas. */
-    String games();
+    /** The games that must survive the kill of a single server. The soak also moves the first between nodes. */
+    List<String> games();
 
     /** Patterns of the lines that the games log. */
     default List<String> expectedLogLines()

@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class SoakPartsTest
 {
-    private final List<Disturbance> all = Disturbances.of(0, null, List.of());
+    private final List<Disturbance> all = Disturbances.of(0, null, List.of(), "arena");
 
     @Test
     void shouldDrawTheSameRoundsFromASeed()
