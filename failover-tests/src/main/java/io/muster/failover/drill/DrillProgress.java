@@ -37,19 +37,34 @@ final class DrillProgress
     /** Runs an injection, which can take a minute, and shows the players meanwhile. Then reports its effect. */
     void inject(final int number, final Supplier<String> injection)
     {
+        final String evidence = during(this::show, injection);
+        injections = number;
+        print(fault + ": injection " + number + " had an effect: " + evidence);
+    }
+
+    /** Runs the last checks of a fault, which take minutes after a soak, and prints their evidence. */
+    void check(final Supplier<String> checks)
+    {
+        during(this::showChecking, checks).lines().forEach(this::print);
+    }
+
+    private synchronized void showChecking()
+    {
+        line.update(() -> fault + ": checking the results ...");
+    }
+
+    private static String during(final Runnable everySecond, final Supplier<String> work)
+    {
         final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-        final String evidence;
         try
         {
-            timer.scheduleWithFixedDelay(this::show, 1, 1, TimeUnit.SECONDS);
-            evidence = injection.get();
+            timer.scheduleWithFixedDelay(everySecond, 1, 1, TimeUnit.SECONDS);
+            return work.get();
         }
         finally
         {
             timer.shutdown();
         }
-        injections = number;
-        print(fault + ": injection " + number + " had an effect: " + evidence);
     }
 
     /** Number of injections of this run that had an effect. */

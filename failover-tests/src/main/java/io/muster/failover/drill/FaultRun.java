@@ -213,7 +213,7 @@ final class FaultRun
         }
         while (starts.size() < fault.injectionsMax() &&
             (starts.size() < settings.injections() || System.nanoTime() - untilNs < 0));
-        fault.end(cluster, details).lines().forEach(progress::print);
+        progress.check(() -> fault.end(cluster, details));
     }
 
     private void awaitPlayers()
