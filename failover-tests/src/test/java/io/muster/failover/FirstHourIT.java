@@ -214,6 +214,7 @@ class FirstHourIT
         Files.writeString(test, Files.readString(test).replace("ann guesses a number", "ann may guess a number"));
         build();
         awaitReport(cluster, "new instances of my-game use the new " + jar);
+        awaitBothVersionsAtTheMaster();
 
         final TestPlayer bob = creator("bob", "bob may guess a number from 0 to 99");
         final TestPlayer eve = login("eve");
@@ -221,6 +222,18 @@ class FirstHourIT
         await("eve to take a seat in an old instance", () -> eve.shown().equals("eve guesses a number from 0 to 99"));
 
         shouldReplay(bob.player().instanceId());
+    }
+
+    /** The master selects the version of an instance, and hears of a jar only after the node has logged it. */
+    private void awaitBothVersionsAtTheMaster()
+    {
+        final Pattern onBothNodes = Pattern.compile("\"nodes\" : 2\\b");
+        Await.until(ENDS_S, () -> muster("versions").text(), () ->
+        {
+            final MusterProcess versions = MusterProcess.start(folder, "versions", "--json");
+            Await.until(ENDS_S, versions::text, () -> poll() && !versions.process().isAlive());
+            return onBothNodes.matcher(versions.awaitEnd(ENDS_S).out()).results().count() == 2;
+        });
     }
 
     /** Replays the instance from both captures: one of the two game nodes has run it. */

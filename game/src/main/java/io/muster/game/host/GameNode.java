@@ -162,6 +162,7 @@ public final class GameNode implements Node
         capture = resources.add(
             new CaptureThread(captureSettings, NodeKind.GAME, node.nodeId, counters, onFailure)).capture();
         final NodeThreads threads = threadSource.open(node, counters, resources, onFailure);
+        watchJars(library, threads);
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final SaveThread saves = startSaves(threads, onFailure);
@@ -241,16 +242,22 @@ public final class GameNode implements Node
     {
         final VersionLibrary library = resources.add(new VersionLibrary(gameTypes.types()));
         JarVersion.preloadLibraries(gameTypes.types());
-        resources.add(gameTypes.watch((types) ->
-        {
-            JarVersion.preloadLibraries(types);
-            library.addOwn(LoadedVersion.of(types));
-        }, GameNode::warn));
         if (captureSettings.dir != null)
         {
             library.onFirstUse(resources.add(new CapturedVersions(captureSettings.dir, GameNode::warn))::add);
         }
         return library;
+    }
+
+    /** The master selects the replaced jar for new instances until the agent has reported the new jar. */
+    private void watchJars(final VersionLibrary library, final NodeThreads threads)
+    {
+        resources.add(gameTypes.watch((types) ->
+        {
+            JarVersion.preloadLibraries(types);
+            library.addOwn(LoadedVersion.of(types));
+            threads.wake();
+        }, GameNode::warn));
     }
 
     private MasterFiles masterFiles(
