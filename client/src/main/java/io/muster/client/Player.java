@@ -76,6 +76,7 @@ public final class Player
     private final long clientId;
     private long userId;
     private long eventSeq;
+    private long skippedEventSeq;
     private long ackedEventSeq;
     boolean isFlushPending;
 
@@ -526,6 +527,7 @@ public final class Player
         {
             listener.onSeatGranted(this, 0);
         }
+        seatEvents.finishResync();
         send(client.nowNs());
     }
 
@@ -564,8 +566,10 @@ public final class Player
         {
             pending.onResync(requestSeq);
             facets.onResync();
-            seatEvents.onResync(eventSeq);
-            listener.onResync(this);
+            if (!seatEvents.onResync(eventSeq, skippedEventSeq))
+            {
+                session.interrupt();
+            }
         }
     }
 
@@ -611,6 +615,7 @@ public final class Player
     boolean isNewEvent(final long seq)
     {
         final boolean isNew = seq > eventSeq;
+        skippedEventSeq = seq > eventSeq + 1 ? seq - 1 : skippedEventSeq;
         eventSeq = Math.max(eventSeq, seq);
         return isNew;
     }
@@ -619,6 +624,7 @@ public final class Player
     {
         userId = 0;
         eventSeq = 0;
+        skippedEventSeq = 0;
         ackedEventSeq = 0;
         seat.release();
         pending.clear();

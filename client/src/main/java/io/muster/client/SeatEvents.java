@@ -27,6 +27,7 @@ final class SeatEvents
      */
     private long inheritedEventSeq;
     private boolean hasInheritedSeat;
+    private boolean isSeatUnknown;
 
     private record WelcomeSeat(long eventSeq, long instanceId, int index, int seatsMax, String gameType)
     {
@@ -60,6 +61,7 @@ final class SeatEvents
             seat.resume(client.nowNs());
             return false;
         }
+        isSeatUnknown = false;
         inheritedEventSeq = welcome.eventSeq;
         hasInheritedSeat = welcome.instanceId != 0;
         useSeatOfWelcome();
@@ -67,12 +69,34 @@ final class SeatEvents
         return hasInheritedSeat;
     }
 
-    /** Events up to this one may be lost. Uses the seat of the last Welcome if that is later. */
-    void onResync(final long eventSeq)
+    /**
+     * Events up to this one may be lost. Uses the seat of the last Welcome if that is later.
+     *
+     * @param skippedEventSeq the latest event that has not arrived. It is later than the Welcome if the session node
+     *                        had lost its link to the master while the connection stayed open.
+     * @return false if only the Welcome of a new connection has the seat.
+     */
+    boolean onResync(final long eventSeq, final long skippedEventSeq)
     {
+        isSeatUnknown = skippedEventSeq > welcome.eventSeq;
+        if (isSeatUnknown)
+        {
+            return false;
+        }
         if (eventSeq <= welcome.eventSeq && welcome.instanceId != seat.instanceId())
         {
             useSeatOfWelcome();
+        }
+        listener.onResync(player);
+        return true;
+    }
+
+    /** Called after each Welcome, for which a Resync may wait. */
+    void finishResync()
+    {
+        if (isSeatUnknown)
+        {
+            onResync(welcome.eventSeq, 0);
         }
     }
 
