@@ -7,10 +7,12 @@ import io.muster.codecs.ClosingDecoder;
 import io.muster.codecs.DescribeUserEncoder;
 import io.muster.codecs.GuildOfferChangedDecoder;
 import io.muster.codecs.GuildRequestAppliedDecoder;
+import io.muster.codecs.GuildTransferEndedDecoder;
 import io.muster.codecs.InputEncoder;
 import io.muster.codecs.LoginEncoder;
 import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.NameChangedDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.PartyChangedDecoder;
 import io.muster.codecs.PartyInvitationsChangedDecoder;
@@ -19,9 +21,11 @@ import io.muster.codecs.PartyRequestAppliedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.ResumeEncoder;
+import io.muster.codecs.ResyncDecoder;
 import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.StateDecoder;
+import io.muster.codecs.StatusSetDecoder;
 import io.muster.codecs.TicketEndedDecoder;
 import io.muster.codecs.TransferFailedDecoder;
 import io.muster.codecs.TypesAnnouncedDecoder;
@@ -33,13 +37,14 @@ import org.agrona.DirectBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Records what one player has sent and received, from the frames of its connections, and checks later messages against
  * it. An acknowledged request that the master no longer knows is lost, an event that arrives twice is duplicated, and
- * an event that is skipped is missed. The first contradictions are stored as sentences.
+ * an event that is skipped and not replaced is missed. The first contradictions are stored as sentences.
  */
 final class Ledger implements FrameListener
 {
@@ -58,6 +63,8 @@ final class Ledger implements FrameListener
     private final UserDescribedDecoder userDescribed = new UserDescribedDecoder();
     private final OutputDecoder output = new OutputDecoder();
     private final StateDecoder state = new StateDecoder();
+    private final PartyChangedDecoder partyChanged = new PartyChangedDecoder();
+    private final EventGaps gaps = new EventGaps();
     private final List<String> sentences = new ArrayList<>();
     final LedgerCounts counts = new LedgerCounts();
     final InputTimer inputs;
@@ -132,12 +139,15 @@ final class Ledger implements FrameListener
             case SeatGrantedDecoder.TEMPLATE_ID -> on(seatGranted.wrapAndApplyHeader(frame, 0, header));
             case SeatClosedDecoder.TEMPLATE_ID -> on(seatClosed.wrapAndApplyHeader(frame, 0, header));
             case UserDescribedDecoder.TEMPLATE_ID -> on(userDescribed.wrapAndApplyHeader(frame, 0, header));
-            case MatchFoundDecoder.TEMPLATE_ID, TicketEndedDecoder.TEMPLATE_ID, PartyChangedDecoder.TEMPLATE_ID,
-                PartyMembersNamedDecoder.TEMPLATE_ID, PartyInvitationsChangedDecoder.TEMPLATE_ID,
-                GuildOfferChangedDecoder.TEMPLATE_ID,
-                TransferFailedDecoder.TEMPLATE_ID -> onEvent(numberAt(frame, 0), 0);
+            case PartyChangedDecoder.TEMPLATE_ID -> on(partyChanged.wrapAndApplyHeader(frame, 0, header));
+            case MatchFoundDecoder.TEMPLATE_ID, TicketEndedDecoder.TEMPLATE_ID, ResyncDecoder.TEMPLATE_ID,
+                GuildTransferEndedDecoder.TEMPLATE_ID -> onEvent(numberAt(frame, 0), 0);
+            case PartyMembersNamedDecoder.TEMPLATE_ID, PartyInvitationsChangedDecoder.TEMPLATE_ID,
+                GuildOfferChangedDecoder.TEMPLATE_ID, TransferFailedDecoder.TEMPLATE_ID,
+                NameChangedDecoder.TEMPLATE_ID -> onReplacingEvent(numberAt(frame, 0));
             case PartyRequestAppliedDecoder.TEMPLATE_ID, GuildRequestAppliedDecoder.TEMPLATE_ID,
-                TypesAnnouncedDecoder.TEMPLATE_ID -> onEvent(numberAt(frame, 1), numberAt(frame, 0));
+                StatusSetDecoder.TEMPLATE_ID, TypesAnnouncedDecoder.TEMPLATE_ID ->
+                onEvent(numberAt(frame, 1), numberAt(frame, 0));
             case OutputDecoder.TEMPLATE_ID -> on(output.wrapAndApplyHeader(frame, 0, header), nowNs);
             case StateDecoder.TEMPLATE_ID -> on(state.wrapAndApplyHeader(frame, 0, header), nowNs);
             default ->
@@ -145,6 +155,7 @@ final class Ledger implements FrameListener
                 // Contains no state to compare.
             }
         }
+        counts.eventsMissed = gaps.missed();
         if (isLoggedIn)
         {
             receivedNs = nowNs;
@@ -206,7 +217,8 @@ final class Ledger implements FrameListener
 
     List<String> sentences()
     {
-        return sentences;
+        return Stream.concat(sentences.stream(), Stream.ofNullable(gaps.example()).map((it) -> name + ": " + it))
+            .toList();
     }
 
     private void onRequestSent(final long seq)
@@ -296,6 +308,10 @@ final class Ledger implements FrameListener
     {
         if (onEvent(message.eventSeq(), message.requestSeq()))
         {
+            if (instanceId != 0)
+            {
+                gaps.onReplacement(); // A later SeatClosed has replaced that of the present seat.
+            }
             instanceId = message.instanceId();
             seat = message.seat();
             inputs.reset();
@@ -309,6 +325,22 @@ final class Ledger implements FrameListener
         if (onEvent(message.eventSeq(), message.requestSeq()) && instanceId == message.instanceId())
         {
             instanceId = 0;
+        }
+    }
+
+    private void on(final PartyChangedDecoder message)
+    {
+        if (onEvent(message.eventSeq(), 0))
+        {
+            gaps.on(message);
+        }
+    }
+
+    private void onReplacingEvent(final long seq)
+    {
+        if (onEvent(seq, 0))
+        {
+            gaps.onReplacement();
         }
     }
 
@@ -392,8 +424,7 @@ final class Ledger implements FrameListener
             final long expectedSeq = Math.max(eventSeq, caughtUpSeq) + 1;
             if (seq > expectedSeq)
             {
-                counts.eventsMissed += seq - expectedSeq;
-                report("event " + seq + " arrived instead of event " + expectedSeq);
+                gaps.onGap(expectedSeq, seq, sentSeq);
             }
             eventSeq = seq;
         }
@@ -401,6 +432,7 @@ final class Ledger implements FrameListener
         {
             counts.commandsAcknowledged++;
             ackedSeq = Math.max(ackedSeq, requestSeq);
+            gaps.onReply(requestSeq);
         }
         return isNew;
     }
@@ -449,6 +481,7 @@ final class Ledger implements FrameListener
 
     private void resetUser(final long newUserId)
     {
+        gaps.close();
         userId = newUserId;
         sentSeq = 0;
         ackedSeq = 0;

@@ -4,6 +4,7 @@ import io.muster.codecs.CreateEncoder;
 import io.muster.codecs.DescribeUserEncoder;
 import io.muster.codecs.LoginEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.PartyChangedEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedEncoder;
 import io.muster.codecs.ResumeEncoder;
@@ -12,12 +13,20 @@ import io.muster.codecs.SeatGrantedEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.UserDescribedEncoder;
 import io.muster.codecs.WelcomeEncoder;
+import io.muster.codecs.frame.Flow;
+import io.muster.codecs.frame.FrameSchema;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Contradictions that a ledger must detect, and sequences of frames that are correct. */
@@ -123,6 +132,84 @@ class LedgerTest
     }
 
     @Test
+    void shouldAllowAGapThatALaterStateOfThePartyReplaces()
+    {
+        partyChanged(2, 13);
+        closed(4);
+        expect(0, 0, 1);
+
+        partyChanged(5, 15);
+
+        expect(0, 0, 0);
+        assertEquals(List.of(), ledger.sentences());
+    }
+
+    @Test
+    void shouldCountAGapIfThePartyHasSkippedNoState()
+    {
+        partyChanged(2, 13);
+        partyChanged(4, 14);
+
+        expect(0, 0, 1);
+        assertEquals(List.of("ada: event 4 arrived instead of event 3"), ledger.sentences());
+    }
+
+    @Test
+    void shouldAllowAGapBeforeASeatThatReplacesAnother()
+    {
+        granted(0, 3);
+        expect(0, 0, 0);
+
+        closed(4);
+        granted(0, 6);
+
+        expect(0, 0, 1);
+    }
+
+    @Test
+    void shouldAllowNoReplacementAfterTheReplyToALaterRequest()
+    {
+        closed(3);
+        sent(CreateEncoder.TEMPLATE_ID, 2);
+        granted(2, 4);
+        partyChanged(5, 15);
+
+        expect(0, 0, 1);
+        assertEquals(List.of("ada: event 3 arrived instead of event 2"), ledger.sentences());
+    }
+
+    /** The number of an event that the ledger does not know would be a gap. */
+    @ParameterizedTest
+    @MethodSource("eventsOfTheMaster")
+    void shouldKnowEachEvent(final Class<?> type) throws Exception
+    {
+        final Object encoder = type.getConstructor().newInstance();
+        frame.setMemory(0, frame.capacity(), (byte)0);
+        type.getMethod("wrapAndApplyHeader", MutableDirectBuffer.class, int.class, MessageHeaderEncoder.class)
+            .invoke(encoder, frame, 0, header);
+        type.getMethod("eventSeq", long.class).invoke(encoder, 2L);
+        ledger.onReceived(FrameSchema.templateId(frame, 0), frame, nowNs);
+        closed(3);
+
+        expect(0, 0, 0);
+    }
+
+    static List<Class<?>> eventsOfTheMaster() throws ClassNotFoundException
+    {
+        final Flow flow = Flow.of("master>player");
+        final List<Class<?>> encoders = new ArrayList<>();
+        for (int id = 0; id <= Character.MAX_VALUE; id++)
+        {
+            if (FRAMES.flowOf(id) != null && flow.admits(FRAMES.flowOf(id)))
+            {
+                encoders.add(Class.forName("io.muster.codecs." + FRAMES.nameOf(id) + "Encoder"));
+            }
+        }
+        encoders.removeIf((type) -> Stream.of(type.getMethods()).noneMatch((it) -> it.getName().equals("eventSeq")));
+        return encoders;
+    }
+
+    @Test
     void shouldCountEachLostRequestOnce()
     {
         sent(DescribeUserEncoder.TEMPLATE_ID, 1);
@@ -213,6 +300,12 @@ class LedgerTest
         received(SeatClosedEncoder.TEMPLATE_ID, new SeatClosedEncoder().wrapAndApplyHeader(frame, 0, header)
             .requestSeq(0).eventSeq(eventSeq).instanceId(INSTANCE).reason(SeatReason.INSTANCE_ENDED).text("")
             .encodedLength());
+    }
+
+    private void partyChanged(final long eventSeq, final long revision)
+    {
+        received(PartyChangedEncoder.TEMPLATE_ID, new PartyChangedEncoder().wrapAndApplyHeader(frame, 0, header)
+            .eventSeq(eventSeq).partyId(1).revision(revision).encodedLength());
     }
 
     private void described(final long requestSeq, final long eventSeq, final long instanceId)
