@@ -59,7 +59,7 @@ final class Adventurer implements BotScript
             final BotSeat dungeon = descend(bot, (bot.index() / PARTY + round) % 2 == 0);
             final Looted loot = fight(bot, dungeon);
             dungeon.finish(dungeon.state(View.class).phase() + " with " + loot.gold());
-            town = bot.awaitSeat("town");
+            town = bot.awaitSeatOrEnter("town", "town");
             check(bot.balance("runs") == runs + 1 && bot.balance(Camp.GOLD) == gold + loot.gold(),
                 "the store does not have the loot of instance " + dungeon.instanceId() + " exactly once");
         }

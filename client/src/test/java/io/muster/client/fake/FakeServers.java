@@ -28,6 +28,7 @@ import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.SetStatusDecoder;
 import io.muster.codecs.SubmitTicketDecoder;
+import io.muster.codecs.TravelDecoder;
 import io.muster.codecs.UnwatchRoomsDecoder;
 import io.muster.codecs.WatchRoomsDecoder;
 import org.agrona.DirectBuffer;
@@ -200,7 +201,15 @@ public final class FakeServers implements AutoCloseable
                 // The test replies.
             }
             case CreateRoomDecoder.TEMPLATE_ID ->
-                joinOrCreate(connection.user, new CreateRoomDecoder().wrapAndApplyHeader(frame, 0, header));
+            {
+                final CreateRoomDecoder room = new CreateRoomDecoder().wrapAndApplyHeader(frame, 0, header);
+                joinOrCreate(connection.user, room.requestSeq(), room.gameType());
+            }
+            case TravelDecoder.TEMPLATE_ID ->
+            {
+                final TravelDecoder travel = new TravelDecoder().wrapAndApplyHeader(frame, 0, header);
+                joinOrCreate(connection.user, travel.requestSeq(), Keyword.text(travel.area()));
+            }
             case CheckInDecoder.TEMPLATE_ID -> replies.sessionNodes(connection);
             case LoginDecoder.TEMPLATE_ID ->
                 login(connection, new LoginDecoder().wrapAndApplyHeader(frame, 0, header));
@@ -316,20 +325,19 @@ public final class FakeServers implements AutoCloseable
         }
     }
 
-    private void joinOrCreate(final FakeUser user, final CreateRoomDecoder message)
+    private void joinOrCreate(final FakeUser user, final long requestSeq, final String gameType)
     {
-        if (!isNew(user, message.requestSeq()))
+        if (!isNew(user, requestSeq))
         {
             return;
         }
         if (roomRefusals.isEmpty())
         {
-            takeSeatIn(user, message.requestSeq(),
-                open(message.gameType()).findFirst().orElseGet(() -> start(message.gameType())));
+            takeSeatIn(user, requestSeq, open(gameType).findFirst().orElseGet(() -> start(gameType)));
         }
         else
         {
-            replies.requestRefused(user, message.requestSeq(), roomRefusals.remove());
+            replies.requestRefused(user, requestSeq, roomRefusals.remove());
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.function.BooleanSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Careless scripts, with fake servers. */
@@ -105,6 +106,21 @@ class BotPlayerTest
 
         assertTrue(verdict().contains("the ticket was refused with TICKET_TIMED_OUT"), verdict());
         assertEquals(0, simulation.result().tickets().matched);
+    }
+
+    @Test
+    void shouldEnterTheAreaOnlyIfTheSeatHasEndedWithoutATransfer()
+    {
+        start(1, (bot) ->
+        {
+            final BotSeat first = bot.enter("town");
+            assertSame(first, bot.awaitSeatOrEnter("connect-four", "town"));
+            first.leave();
+
+            assertTrue(bot.awaitSeatOrEnter("connect-four", "town").isOpen());
+        });
+
+        assertEquals(PlayerSimulationResult.OK, verdict());
     }
 
     @Test

@@ -73,6 +73,12 @@ public interface Bot
      */
     BotSeat awaitSeat(String game);
 
+    /**
+     * As {@link #awaitSeat}, but enters an area if the bot's seat has ended without a transfer. That happens when a
+     * game ends while the area's node is away. The report counts each such entry.
+     */
+    BotSeat awaitSeatOrEnter(String game, String area);
+
     /** Calls a method of a service, such as {@code shop.buy}, with its arguments by name. */
     default void call(final String method, final Map<String, ?> arguments)
     {

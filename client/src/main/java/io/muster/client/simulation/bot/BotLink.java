@@ -66,6 +66,8 @@ public final class BotLink implements PartyListener
     volatile boolean isStopping;
     /** True from the end of a seat by a transfer until the next seat. */
     volatile boolean isTravelling;
+    /** True from any other end of a seat until the next seat. */
+    volatile boolean isStranded;
     private CompletableFuture<MirroredSeat> reply;
     private long requestSeq;
     private long seats;
@@ -153,11 +155,12 @@ public final class BotLink implements PartyListener
     public boolean onSeatGranted(final long seq)
     {
         final boolean wasFree = seat == null;
-        onSeatClosed(0, false);
+        onSeatClosed(0, true);
         ticket.onSeatGranted();
         final MirroredSeat granted = new MirroredSeat(this, ++seats);
         unseenSeats.put(granted.game(), granted);
         seat = granted;
+        isTravelling = false;
         onApplied(seq);
         group.forEach((mate) -> run.links.get(mate).thread.wake());
         return wasFree;
@@ -167,6 +170,7 @@ public final class BotLink implements PartyListener
     {
         final MirroredSeat closed = seat;
         isTravelling = isTransfer;
+        isStranded = !isTransfer;
         seat = null;
         if (closed != null)
         {

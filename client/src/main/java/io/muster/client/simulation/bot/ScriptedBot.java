@@ -193,15 +193,17 @@ final class ScriptedBot implements Bot
                 {
                     throw refusal;
                 }
-                thread.sleep(RefusalClass.OVERLOAD.has(code) || code == RefusalCode.REGION_CUT ?
-                    RETRY_LONG_MS : RETRY_MS);
+                thread.sleep(RefusalClass.OVERLOAD.has(code) || code == RefusalCode.REGION_CUT ||
+                    code == RefusalCode.GAME_NODES_FULL ? RETRY_LONG_MS : RETRY_MS);
             }
         }
     }
 
+    /** No game node has room while the only node restarts. */
     private static boolean isPassing(final RefusalCode code)
     {
         return code == RefusalCode.GAME_NODE_LOST || code == RefusalCode.INSTANCE_UNAVAILABLE ||
+            code == RefusalCode.GAME_NODES_FULL ||
             Stream.of(RefusalClass.TEMPORARY, RefusalClass.LOST_RACE, RefusalClass.OUTAGE, RefusalClass.OVERLOAD)
             .anyMatch((kind) -> kind.has(code));
     }
@@ -240,14 +242,31 @@ final class ScriptedBot implements Bot
     @Override
     public BotSeat awaitSeat(final String game)
     {
+        return awaitSeatUnless(game, () -> false);
+    }
+
+    @Override
+    public BotSeat awaitSeatOrEnter(final String game, final String area)
+    {
+        final BotSeat[] seat = { awaitSeatUnless(game, () -> link.isStranded) };
+        if (seat[0] == null)
+        {
+            measure("entering " + area + " again", () -> seat[0] = enter(area));
+        }
+        return seat[0];
+    }
+
+    /** Returns null if the wait is given up. */
+    private BotSeat awaitSeatUnless(final String game, final BooleanSupplier isGivenUp)
+    {
         final MirroredSeat[] found = { null };
         thread.await("a seat in " + game, () ->
         {
             final MirroredSeat present = link.seat;
             found[0] = present != null && present.game().equals(game) ? present : link.unseenSeats.get(game);
-            return found[0] != null || throwSeatRefusal() || endIf(isLeftBehind());
+            return found[0] != null || isGivenUp.getAsBoolean() || throwSeatRefusal() || endIf(isLeftBehind());
         }, link.ticket::isOpen);
-        return seen(found[0]);
+        return found[0] == null ? null : seen(found[0]);
     }
 
     /** The script has passed all earlier seats too, such as the seat to which a failed transfer has returned it. */
