@@ -6,7 +6,7 @@
 
     <groupId>io.muster</groupId>
     <artifactId>muster</artifactId>
-    <version>0.5.0-SNAPSHOT</version>
+    <version>0.6.0-SNAPSHOT</version>
     <packaging>pom</packaging>
     <name>Muster</name>
     <description>The backend of instance-based online games: a replicated master, session nodes and game nodes.</description>
@@ -139,7 +139,7 @@
         <!-- Checkstyle 13 and later need JDK 21; the build must run on 17. -->
         <checkstyle.version>12.3.1</checkstyle.version>
         <!-- A commit all of whose files pass Checkstyle. Move it on when the linter gets slow: see checks/pom.xml. -->
-        <lint.since>552562bb</lint.since>
+        <lint.since>92ab0af9</lint.since>
 
         <!--
             The only definition of the flags that every JVM of Muster needs. Tests get them by argLine below; ./muster and

@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.muster</groupId>
         <artifactId>muster</artifactId>
-        <version>0.5.0-SNAPSHOT</version>
+        <version>0.6.0-SNAPSHOT</version>
     </parent>
     <artifactId>muster-benchmarks</artifactId>
     <name>Muster benchmarks</name>

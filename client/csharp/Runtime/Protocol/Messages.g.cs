@@ -5502,7 +5502,7 @@ namespace Muster.Protocol
     internal static class Schema
     {
         internal const int Id = 901;
-        internal const int Version = 7;
+        internal const int Version = 8;
 
         internal static Message? Create(int templateId) => templateId switch
         {

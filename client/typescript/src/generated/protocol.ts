@@ -3,7 +3,7 @@
 import type { Declaration, Field } from '../layout.js';
 
 export const SCHEMA_ID = 901;
-export const SCHEMA_VERSION = 7;
+export const SCHEMA_VERSION = 8;
 
 const AttributeKind = [, 'KEYWORD', 'INTEGER'] as Readonly<Record<number, 'KEYWORD' | 'INTEGER'>>;
 export type AttributeKind = (typeof AttributeKind)[keyof typeof AttributeKind] | 'UNKNOWN';

@@ -25,7 +25,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.muster.codecs"
                    id="901"
-                   version="7"
+                   version="8"
                    semanticVersion="0.1"
                    description="Players, session nodes, game nodes and the master"
                    byteOrder="littleEndian">

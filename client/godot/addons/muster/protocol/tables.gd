@@ -1,7 +1,7 @@
 # Generated from codecs/src/main/sbe/muster.xml. Do not edit.
 
 const SCHEMA_ID := 901
-const SCHEMA_VERSION := 7
+const SCHEMA_VERSION := 8
 
 const ATTRIBUTE_KIND := {1: "KEYWORD", 2: "INTEGER"}
 const CHAT_ENTRY_KIND := {1: "TEXT", 2: "REMOVED", 3: "REMOVAL"}

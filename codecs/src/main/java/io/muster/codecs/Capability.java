@@ -73,7 +73,10 @@ public enum Capability
     /** Games whose instances are processes of an engine. */
     ENGINE_SERVERS(7),
     /** Checks that keep deleted and invented accounts out of guilds and leaderboards. */
-    CHECKED_ACCOUNTS(7);
+    CHECKED_ACCOUNTS(7),
+
+    /** The safe rules of the master for every cluster and every game, and the newest rules for every new instance. */
+    ONE_BEHAVIOUR(8);
 
     private final int level;
 

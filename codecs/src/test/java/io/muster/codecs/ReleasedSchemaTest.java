@@ -14,9 +14,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** A message, a field or a value that lacks the next {@code sinceVersion} would change a released feature level. */
 class ReleasedSchemaTest
 {
-    private static final int VERSION = 6;
-    /** Computed from the schema of release 93ca4c75. */
-    private static final String CHECKSUM = "87e177c8-5407-3cc1-b882-cc3667451d99";
+    private static final int VERSION = 7;
+    /** Computed from the schema of release 92ab0af9. */
+    private static final String CHECKSUM = "399b1b54-7f4e-3170-80ad-249c51085cba";
 
     @Test
     void shouldAddNothingToAReleasedVersion()

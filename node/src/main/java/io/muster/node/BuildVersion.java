@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 public final class BuildVersion
 {
     /** Such as {@code 0.4.0}. The first two numbers name the release. */
-    public static final String NAME = "0.5.0-SNAPSHOT";
+    public static final String NAME = "0.6.0-SNAPSHOT";
 
     private BuildVersion()
     {

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         "4:refused, nothing was changed",
         "5:the result is not known yet"
     },
-    footer = "  ./muster upgrade finalize 0.5 --confirm 0.5 --reason \"a week without problems\"")
+    footer = "  ./muster upgrade finalize 0.6 --confirm 0.6 --reason \"a week without problems\"")
 public final class FinalizeCommand implements MusterCommand
 {
     @Spec

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
     subcommands = {UpgradeStatusCommand.class, FinalizeCommand.class},
     footer = {
         "  ./muster upgrade status             the version of each process",
-        "  ./muster upgrade finalize 0.5       allow what the new version has added"
+        "  ./muster upgrade finalize 0.6       allow what the new version has added"
     })
 public final class UpgradeCommand implements MusterCommand
 {

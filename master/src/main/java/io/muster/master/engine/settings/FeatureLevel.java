@@ -38,12 +38,18 @@ public final class FeatureLevel
 
     // The last value of an enum at each released level, from the first level on. A later level has all values.
     private static final int[] LAST_NODE_KINDS =
-        { NodeKind.MATCH.value(), NodeKind.WORLD.value(), NodeKind.WORLD.value() };
+        { NodeKind.MATCH.value(), NodeKind.WORLD.value(), NodeKind.WORLD.value(), NodeKind.WORLD.value() };
     private static final int[] LAST_OPERATION_KINDS =
-        { OperationKind.DRILL.value(), OperationKind.MOVE.value(), OperationKind.ROLLBACK.value() };
+    {
+        OperationKind.DRILL.value(), OperationKind.MOVE.value(), OperationKind.ROLLBACK.value(),
+        OperationKind.ROLLBACK.value()
+    };
     private static final int[] LAST_TARGET_KINDS =
-        { TargetKind.INSTANCE.value(), TargetKind.GUILD.value(), TargetKind.GUILD.value() };
-    private static final int[] LAST_CODES = { RefusalCode.USER_DETACHED.value(), 399, RefusalCode.OVERLOADED.value() };
+        { TargetKind.INSTANCE.value(), TargetKind.GUILD.value(), TargetKind.GUILD.value(), TargetKind.GUILD.value() };
+    private static final int[] LAST_CODES =
+    {
+        RefusalCode.USER_DETACHED.value(), 399, RefusalCode.OVERLOADED.value(), RefusalCode.RECEIPT_UNCHECKED.value()
+    };
 
     private final ExpandableArrayBuffer entry = new ExpandableArrayBuffer();
     private final int supported;
