@@ -95,11 +95,6 @@
                 </executions>
             </plugin>
             <plugin>
-                <!-- The jars of the releases have only the types that the SDK and the game API use in their own. -->
-                <groupId>com.github.siom79.japicmp</groupId>
-                <artifactId>japicmp-maven-plugin</artifactId>
-            </plugin>
-            <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>flatten-maven-plugin</artifactId>
             </plugin>

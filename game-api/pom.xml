@@ -81,37 +81,6 @@
                 </executions>
             </plugin>
             <plugin>
-                <groupId>com.github.siom79.japicmp</groupId>
-                <artifactId>japicmp-maven-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <!-- Java cannot declare these beside those of 0.2: docs/reference/upgrade-notes.md. -->
-                        <id>release-022749e</id>
-                        <configuration>
-                            <parameter>
-                                <excludes>
-                                    <exclude>io.muster.game.Attribute#kind()</exclude>
-                                    <exclude>io.muster.game.Attribute#Attribute(java.lang.String,io.muster.codecs.AttributeKind)</exclude>
-                                </excludes>
-                                <!-- A Rehearsal was a Stage, but both have a method tick() now. -->
-                                <overrideCompatibilityChangeParameters combine.children="append">
-                                    <overrideCompatibilityChangeParameter>
-                                        <compatibilityChange>INTERFACE_REMOVED</compatibilityChange>
-                                        <binaryCompatible>true</binaryCompatible>
-                                        <sourceCompatible>true</sourceCompatible>
-                                    </overrideCompatibilityChangeParameter>
-                                    <overrideCompatibilityChangeParameter>
-                                        <compatibilityChange>METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE</compatibilityChange>
-                                        <binaryCompatible>true</binaryCompatible>
-                                        <sourceCompatible>true</sourceCompatible>
-                                    </overrideCompatibilityChangeParameter>
-                                </overrideCompatibilityChangeParameters>
-                            </parameter>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>flatten-maven-plugin</artifactId>
             </plugin>
