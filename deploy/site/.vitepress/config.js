@@ -2,9 +2,6 @@ import { readFileSync } from 'node:fs';
 import { defineConfig } from 'vitepress';
 import { sidebarOf } from '../pages.js';
 
-/** Each message has a heading here, and would hide the guides among the results. */
-const UNSEARCHED = ['docs/internals/node-protocol.md'];
-
 export default defineConfig({
     title: 'Muster',
     description: 'The backend of instance-based online games',
@@ -51,9 +48,7 @@ export default defineConfig({
                             /\/(protocol|internals|replay-tools)/.test(id) ? 0.2 :
                             id.startsWith('/docs/') && !id.includes('/reference/') ? 2 : 1
                     }
-                },
-                _render: (source, env, markdown) =>
-                    UNSEARCHED.includes(env.relativePath) ? '' : markdown.render(source, env)
+                }
             }
         }
     }

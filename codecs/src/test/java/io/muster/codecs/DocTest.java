@@ -22,12 +22,8 @@ class DocTest
     @Test
     void shouldMatchTheProtocolPageWithTheSchemas() throws Exception
     {
-        expectPage("docs/reference/protocol.md", ProtocolPage.of(Files.readString(PRELUDE)));
-        expectPage("docs/internals/node-protocol.md", ProtocolPage.ofNodes());
-    }
-
-    private static void expectPage(final String name, final String expected) throws IOException
-    {
+        final String name = "docs/reference/protocol.md";
+        final String expected = ProtocolPage.of(Files.readString(PRELUDE));
         final Path page = SchemaFile.ROOT.resolve(name);
         if (Boolean.getBoolean("protocol.rewrite"))
         {
@@ -40,7 +36,7 @@ class DocTest
     @Test
     void shouldPrintNoMissingValueAsNull() throws Exception
     {
-        final String page = ProtocolPage.of(Files.readString(PRELUDE)) + ProtocolPage.ofNodes();
+        final String page = ProtocolPage.of(Files.readString(PRELUDE));
 
         assertEquals(List.of(), page.lines().filter((line) -> line.matches(".*\\bnull\\b.*")).toList());
     }

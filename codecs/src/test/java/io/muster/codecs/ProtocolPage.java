@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes the tables of all messages and types of the schemas: {@code docs/reference/protocol.md} for players, behind
- * its prelude, and {@code docs/internals/node-protocol.md} for nodes. SBE's parser computes the offsets and lengths.
+ * Writes {@code docs/reference/protocol.md}: a prelude, and the tables of the messages and types that players see.
+ * SBE's parser computes the offsets and lengths.
  */
 final class ProtocolPage
 {
@@ -48,33 +48,21 @@ final class ProtocolPage
         Map.entry("replica", "the master's replicas"),
         Map.entry("capture", "capture files"));
 
-    private static final String NODES_PRELUDE = """
-        <!-- Generated from the schema by DocTest. -->
-
-        # The protocol between nodes
-
-        The messages that players never see: those between nodes, and those in the log, in snapshots and in captures.
-        The [protocol of players](../reference/protocol.md) has the encoding and the common types.
-        """;
-
     private final StringBuilder page = new StringBuilder();
     private final SchemaFile muster = SchemaFile.of("muster");
     private final ClientRules rules;
-    private final boolean isForPlayers;
     /** The types that only nodes use. */
     private final Set<String> nodeTypes = typesOf(false);
 
-    private ProtocolPage(final boolean isForPlayers) throws Exception
+    private ProtocolPage() throws Exception
     {
         rules = ClientRules.read(SchemaFile.ROOT.resolve("codecs/src/main/sbe/muster.xml"));
-        this.isForPlayers = isForPlayers;
         nodeTypes.removeAll(typesOf(true));
     }
 
-    /** Returns the page of players. */
     static String of(final String prelude) throws Exception
     {
-        final ProtocolPage page = new ProtocolPage(true);
+        final ProtocolPage page = new ProtocolPage();
         final SchemaFile samples = SchemaFile.of("samples");
         page.add(prelude.replace("{login-frame}", exampleFrame()).strip()).add("");
         final String explained =
@@ -83,13 +71,6 @@ final class ProtocolPage
             .replaceAll((name) -> "`" + String.join("`, `", page.rules.codesByClass().get(name.group(1))) + "`"));
         page.contract(page.muster, page.messagesOf(true), "The messages");
         page.contract(samples, samples.messages(), "The payloads of the sample games");
-        return page.page.toString().strip() + '\n';
-    }
-
-    static String ofNodes() throws Exception
-    {
-        final ProtocolPage page = new ProtocolPage(false);
-        page.add(NODES_PRELUDE).contract(page.muster, page.messagesOf(false), "The messages");
         return page.page.toString().strip() + '\n';
     }
 
@@ -110,11 +91,6 @@ final class ProtocolPage
             Stream.concat(Stream.of(field.dimensionType().name()), typesOf(field.groupFields())));
     }
 
-    private boolean isOnThisPage(final Type type)
-    {
-        return nodeTypes.contains(type.name()) != isForPlayers;
-    }
-
     private void contract(final SchemaFile schemaFile, final List<Message> listed, final String title)
     {
         add("## " + title).add("");
@@ -128,7 +104,7 @@ final class ProtocolPage
             messages.forEach(this::message);
         });
         add("### Types of " + schemaFile.name() + ".xml").add("");
-        final Predicate<Type> isListed = (type) -> schemaFile != muster || isOnThisPage(type);
+        final Predicate<Type> isListed = (type) -> schemaFile != muster || !nodeTypes.contains(type.name());
         schemaFile.schema().types().stream()
             .filter((type) -> !(type instanceof EnumType)).filter(isListed)
             .sorted((a, b) -> a.name().compareTo(b.name()))
@@ -259,9 +235,8 @@ final class ProtocolPage
         {
             return encodedName(encoded);
         }
-        final String file = isForPlayers || isOnThisPage(type) ? "" : "../reference/protocol.md";
         return type instanceof EnumType ?
-            "[" + type.name() + "](" + file + "#" + type.name().toLowerCase(Locale.ROOT) + ")" : type.name();
+            "[" + type.name() + "](#" + type.name().toLowerCase(Locale.ROOT) + ")" : type.name();
     }
 
     private static String encodedName(final EncodedDataType type)
