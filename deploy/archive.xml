@@ -103,11 +103,6 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
-            <source>${project.basedir}/kubernetes/apply</source>
-            <outputDirectory>kubernetes</outputDirectory>
-            <fileMode>0755</fileMode>
-        </file>
-        <file>
             <source>${project.basedir}/kubernetes/roll</source>
             <outputDirectory>kubernetes</outputDirectory>
             <fileMode>0755</fileMode>
@@ -227,7 +222,6 @@
             </includes>
             <excludes>
                 <exclude>conf/*.jvm</exclude>
-                <exclude>kubernetes/apply</exclude>
                 <exclude>kubernetes/roll</exclude>
             </excludes>
             <fileMode>0644</fileMode>

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -60,35 +59,6 @@ class ControlPlaneIT
             assertEquals(Stream.of("master-2", "master-1", "master-0", "world-0", "game-1", "game-0", "match-1",
                 "match-0", "session-1", "session-0", "admin-0", "world-0").map((pod) -> pod + " " + IMAGE + "2")
                 .toList(), plane.started);
-        }
-    }
-
-    /** The manifests of release 0.3 set the number of pods, and have no strategy of updates and no UDP port. */
-    @Test
-    void shouldKeepThePodsOfEarlierManifests() throws IOException
-    {
-        for (final String kind : List.of("admin", "game", "match", "session", "world"))
-        {
-            final Path file = folder.resolve("kubernetes/" + kind + ".yaml");
-            Files.writeString(file, Files.readString(file).replaceFirst(".*name: datagrams.*", "")
-                .replace("updateStrategy: { type: OnDelete }", kind.equals("admin") ? "" : "replicas: 2"));
-        }
-        try (ControlPlane plane = new ControlPlane(folder))
-        {
-            plane.start();
-            apply(plane, "1");
-            plane.kubectl("-n", "muster", "scale", "statefulset", "game", "--replicas=3").requireSuccess();
-            plane.kubectl("apply", "-k", Archive.path("kubernetes")).requireFailure(1, "rollingUpdate");
-
-            plane.run(Map.of(), Archive.path("kubernetes/apply")).requireSuccess();
-            plane.run(Map.of(), Archive.path("kubernetes/apply")).requireSuccess();
-            plane.kubectl("apply", "-k", Archive.path("kubernetes")).requireSuccess();
-
-            assertEquals("admin=1 game=3 master=3 match=2 session=2 world=2 ", plane.kubectl("-n", "muster", "get",
-                "statefulsets", "-o", "jsonpath={range .items[?(@.spec.updateStrategy.type==\"OnDelete\")]}" +
-                "{.metadata.name}={.spec.replicas} {end}").requireSuccess());
-            assertEquals("status tcp websocket datagrams TCP TCP TCP UDP", plane.kubectl("-n", "muster", "get",
-                "statefulset/session", "-o", "jsonpath={..ports[*].name} {..ports[*].protocol}").requireSuccess());
         }
     }
 

@@ -284,7 +284,6 @@ public final class InstanceCommand implements MusterCommand
             .put("lastTick", rerun.tick())
             .put("calls", rerun.calls())
             .put("outputs", rerun.outputsCompared())
-            .put("words", rerun.outputsCompared()) // Deprecated: the name of "outputs" in release 022749e.
             .put("states", rerun.states())
             .put("same", replay.difference() == null);
         if (replay.failure() != null)

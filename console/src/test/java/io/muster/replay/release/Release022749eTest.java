@@ -63,6 +63,8 @@ class Release022749eTest
     {
         value.findParents("digest").forEach((it) -> ((ObjectNode)it).remove("digest"));
         value.findParents("members").forEach((it) -> ((ObjectNode)it).remove("notes"));
+        value.findParents("lastTick").stream().filter((it) -> it.has("words"))
+            .forEach((it) -> ((ObjectNode)it).set("outputs", ((ObjectNode)it).remove("words")));
         value.findParents("clientId").forEach((it) -> ((ObjectNode)it).remove("clientId"));
         if (value.path("message").path("type").asText().startsWith("session-"))
         {

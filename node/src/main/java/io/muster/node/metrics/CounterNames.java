@@ -40,15 +40,6 @@ public final class CounterNames
         this.kind = kind;
     }
 
-    /** Adds the sample of a counter under its deprecated name of release 022749e, unless a metric has that name. */
-    public static void writeFormer(final MetricsText text, final String counter, final String help, final long value)
-    {
-        if (!text.has("muster_" + counter))
-        {
-            text.metric("muster_" + counter, "deprecated: " + help).add(value);
-        }
-    }
-
     /** Adds the sample of a counter, if it has one. */
     public void write(final MetricsText text, final String counter, final String help, final long value)
     {

@@ -68,11 +68,6 @@ public final class MetricsText
         return line;
     }
 
-    boolean has(final String name)
-    {
-        return metrics.containsKey(name);
-    }
-
     @Override
     public String toString()
     {

@@ -26,8 +26,8 @@ import static io.muster.node.text.PlainJson.JSON;
 /**
  * The status page of a process over HTTP: {@code /status} (one flat JSON object), {@code /metrics} (Prometheus text)
  * and the probes {@code /startedz}, {@code /livez}, {@code /readyz} and {@code /stopsafe} (200 or 503). A replica also
- * has {@code /query}, which accepts a query message and returns the message with its result. Only the probes, the
- * deprecated {@code /health}, {@code /replica} and the {@code /certificates} of TLS are available without the token.
+ * has {@code /query}, which accepts a query message and returns the message with its result. Only the probes,
+ * {@code /replica} and the {@code /certificates} of TLS are available without the token.
  * The page has threads of its own. With port 0 there is no page.
  */
 public final class StatusPage implements AutoCloseable
@@ -40,8 +40,6 @@ public final class StatusPage implements AutoCloseable
 
     private static final String MESSAGE = "application/octet-stream";
     private static final String JSON_TYPE = "application/json";
-    /** The release whose names of metrics a scrape can ask for. They break the conventions of Prometheus. */
-    private static final String FORMER_NAMES = "022749e";
     private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
 
     private final StatusSettings settings;
@@ -188,11 +186,9 @@ public final class StatusPage implements AutoCloseable
             .get("/status", (request) -> PageReply.of(200, JSON_TYPE, status()))
             .get("/settings", (request) ->
                 PageReply.of(200, JSON_TYPE, JSON.writeValueAsString(descriptions.get()) + "\n"))
-            .scraped("/metrics", (request) ->
-                PageReply.of(200, METRICS, metrics(FORMER_NAMES.equals(request.parameters().get("names")))))
+            .scraped("/metrics", (request) -> PageReply.of(200, METRICS, metrics()))
             .getPublic("/certificates", (request) -> settings.key().certificates()
-                .map((it) -> PageReply.of(200, it.pem())).orElseGet(() -> PageReply.of(404, "no key file\n")))
-            .probe("/health", (request) -> health());
+                .map((it) -> PageReply.of(200, it.pem())).orElseGet(() -> PageReply.of(404, "no key file\n")));
         if (probes != null)
         {
             pages.probe("/startedz", (request) -> probe("started", probes.startProblem()))
@@ -243,13 +239,6 @@ public final class StatusPage implements AutoCloseable
         return result.length == 0 ? PageReply.of(400, "not a valid query\n") : new PageReply(200, MESSAGE, result);
     }
 
-    /** The deprecated predecessor of {@code /readyz}. A draining or full node is healthy, but not ready. */
-    private PageReply health()
-    {
-        return problem.get() == null && isHealthy.getAsBoolean() ?
-            PageReply.of(200, "healthy\n") : PageReply.of(503, "not healthy\n");
-    }
-
     private static PageReply probe(final String word, final String reason)
     {
         return reason == null ? PageReply.of(200, word + "\n") :
@@ -282,7 +271,7 @@ public final class StatusPage implements AutoCloseable
         return JSON.writeValueAsString(values) + "\n";
     }
 
-    private String metrics(final boolean hasFormerNames)
+    private String metrics()
     {
         final MetricsText text = new MetricsText();
         counters.writeTo(text, names);
@@ -293,11 +282,6 @@ public final class StatusPage implements AutoCloseable
         }
         furtherMetrics.accept(text);
         alerts.writeTo(text);
-        if (hasFormerNames)
-        {
-            counters.entries()
-                .forEach((it) -> CounterNames.writeFormer(text, it.name(), it.sentence(), it.counter().get()));
-        }
         return text.toString();
     }
 }

@@ -66,20 +66,17 @@ class StatusPageTest
     }
 
     @Test
-    void shouldAnswerTheDeprecatedHealthRouteWithoutTheToken(@TempDir final Path directory) throws Exception
+    void shouldAnswerProbesWithoutTheToken(@TempDir final Path directory) throws Exception
     {
         final Path token = Files.writeString(directory.resolve("token"), "0123456789abcdef".repeat(2));
         Files.setPosixFilePermissions(token, PosixFilePermissions.fromString("rw-------"));
         page.close();
         page = new StatusPage(new StatusSettings(HOST, port, token.toString()), new Counters(), isHealthy::get)
-            .start();
+            .probes(new FakeProbes()).start();
 
         assertEquals(401, get("/status").statusCode());
-        assertEquals(200, get("/health").statusCode());
-        assertEquals("healthy\n", get("/health").body());
-        isHealthy.set(false);
-        assertEquals(503, get("/health").statusCode());
-        assertEquals("not healthy\n", get("/health").body());
+        assertEquals(200, get("/livez").statusCode());
+        assertEquals("not ready: no master leads\n", get("/readyz").body());
     }
 
     private static final class FakeProbes implements Probes
@@ -199,7 +196,7 @@ class StatusPageTest
             page.close();
             page = new StatusPage(new StatusSettings(HOST, port, ""), new Counters(), isHealthy::get).start();
 
-            assertEquals(200, get("/health").statusCode());
+            assertEquals(200, get("/status").statusCode());
         }
     }
 

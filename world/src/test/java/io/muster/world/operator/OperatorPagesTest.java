@@ -66,7 +66,7 @@ class OperatorPagesTest
         running.await();
 
         assertEquals(503, post(token.header(), "{}").join());
-        assertEquals(200, send(request("/health")).join());
+        assertEquals(200, send(request("/status").header("Authorization", token.header())).join());
 
         result.complete(JsonNodeFactory.instance.objectNode());
         waiting.forEach((status) -> assertEquals(200, status.join()));
