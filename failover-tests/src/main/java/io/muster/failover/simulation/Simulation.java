@@ -102,6 +102,7 @@ public final class Simulation
         final UpgradeScenario upgrade = new UpgradeScenario(schedule, world.cluster(), world.nodes());
         if (upgrade.isFor(seed))
         {
+            upgrade.beginWithRelease();
             upgrade.start(plan.endNs());
         }
         world.start();

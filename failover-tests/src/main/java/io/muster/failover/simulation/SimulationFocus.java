@@ -63,7 +63,6 @@ public enum SimulationFocus
     private static final List<Supplier<SimulatedFeature>> FEATURES =
         List.of(MatchFeature::new, StoreFeature::new, PartyFeature::new);
     private static final int FEATURE_ONE_IN = 3;
-    private static final int UPGRADE_ONE_IN = 6;
 
     private final String option;
     private final int steps;
@@ -136,10 +135,6 @@ public enum SimulationFocus
         if (random.below(FEATURE_ONE_IN) == 0)
         {
             features.add(MatchFeature.of(TravelFeature.DUNGEON));
-        }
-        if (random.below(UPGRADE_ONE_IN) == 0)
-        {
-            travel.beginBeforeGroups();
         }
         final StoreFeature store = new StoreFeature();
         features.addAll(

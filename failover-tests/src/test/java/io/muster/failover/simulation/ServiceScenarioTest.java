@@ -19,14 +19,4 @@ class ServiceScenarioTest
     {
         assertTrue(appliedCalls(1) > 0);
     }
-
-    /** No game node offers services there, so a world node must not wait for an offer. */
-    @Test
-    void shouldApplyTheFeedBelowTheLevelOfServices()
-    {
-        final Simulation simulation =
-            SimulationTest.run(Simulation.of(SimulationFocus.SERVICES, 1, 300).atLevel(5), 1, 300);
-
-        assertTrue(simulation.counters().storedWrites() > 0);
-    }
 }

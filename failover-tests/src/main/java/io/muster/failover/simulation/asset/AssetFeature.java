@@ -1,6 +1,5 @@
 package io.muster.failover.simulation.asset;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeSettingsEncoder;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -102,15 +101,14 @@ public final class AssetFeature implements SimulatedFeature
         }
     }
 
-    /** Sets {@code master.strict} once the feature level has it, and repeats that until the log has the change. */
+    /** Makes a cluster at the level of the last release strict, and repeats that until the log has the change. */
     void becomeStrict()
     {
         if (isStrict())
         {
             return;
         }
-        if (world.cluster().leader() != null &&
-            world.checker().model().engine().settings().level().has(Capability.ASSETS))
+        if (world.cluster().leader() != null)
         {
             final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
             final ChangeSettingsEncoder change = new ChangeSettingsEncoder()

@@ -49,8 +49,8 @@ final class MarketGame extends TradingGame
     void trade(final int seat, final Player player)
     {
         final long[] sums = seats[seat];
-        if (isTold() &&
-            IntStream.range(0, WRITE).anyMatch((i) -> sums[i] != feature.amountOf(player.accountId(), ASSETS.get(i))))
+        if (IntStream.range(0, WRITE)
+            .anyMatch((i) -> sums[i] != feature.amountOf(player.accountId(), ASSETS.get(i))))
         {
             feature.staleMs = feature.world.nowMs();
         }
@@ -97,14 +97,7 @@ final class MarketGame extends TradingGame
 
     private void check(final boolean holds, final long sum, final Object notice)
     {
-        InvariantViolation.check(
-            holds || !isTold(), AssetFeature.INVARIANT, "a game has counted " + sum + " with " + notice);
-    }
-
-    /** Below level 6 a game learns of no change from outside. */
-    private boolean isTold()
-    {
-        return stage.featureLevel() >= 6;
+        InvariantViolation.check(holds, AssetFeature.INVARIANT, "a game has counted " + sum + " with " + notice);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.muster.failover.simulation.device;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.LoginAccountEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -37,7 +36,7 @@ final class SimulatedDevice implements ConnectionListener
     private SimulatedConnection connection;
     private byte[] key;
     private long loginId;
-    /** True if this attempt began at the level of the rule, and after the other device's last Welcome. */
+    /** True if this attempt began after the other device's last Welcome. */
     private boolean isNewer;
     /** The user that the other device has taken over since this device's last Welcome, or 0. */
     private long lostUserId;
@@ -85,7 +84,7 @@ final class SimulatedDevice implements ConnectionListener
     {
         sleep();
         ending = RefusalCode.NONE;
-        isNewer = loginId == 0 && world.checker().model().featureLevel() >= Capability.ORDERED_LOGINS.level();
+        isNewer = loginId == 0;
         forbiddenUserId = loginId == 0 ? 0 : lostUserId;
         connection = node.connect(this);
         if (connection != null)

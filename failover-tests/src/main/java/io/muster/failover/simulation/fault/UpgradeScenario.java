@@ -22,26 +22,33 @@ public record UpgradeScenario(SimulationScheduler schedule, SimulatedCluster clu
         return Math.floorMod(seed, SEEDS_ONE_IN) == SEEDS_ONE_IN - 1 && !cluster.settings().isOlderBuild();
     }
 
+    /** Lets the log and the nodes begin at the level of the last release. Call this before the world starts. */
+    public void beginWithRelease()
+    {
+        cluster.beginAt(SimulatedCluster.RELEASED_LEVEL);
+        nodes.forEach(SimulatedNode::beginWithRelease);
+    }
+
     /** Schedules all steps within a time. */
     public void start(final long durationNs)
     {
         for (int i = 0; i < nodes.size(); i++)
         {
             final SimulatedNode node = nodes.get(i);
-            schedule.schedule(durationNs / 2 * (i + 1) / nodes.size(), () -> node.install(SimulatedCluster.NEXT_LEVEL));
+            schedule.schedule(durationNs / 2 * (i + 1) / nodes.size(), () -> node.install(FeatureLevel.NEWEST));
         }
         for (int i = 1; i < ATTEMPTS; i++)
         {
             schedule.schedule(durationNs * i / ATTEMPTS, this::raiseLevel);
         }
-        schedule.schedule(durationNs / 4 * 3, () -> nodes.get(0).install(FeatureLevel.NEWEST));
+        schedule.schedule(durationNs / 4 * 3, () -> nodes.get(0).install(SimulatedCluster.RELEASED_LEVEL));
     }
 
     private void raiseLevel()
     {
         if (cluster.leader() != null)
         {
-            cluster.leader().onIngress(SimulatedCluster.raiseFeatureLevel(SimulatedCluster.NEXT_LEVEL));
+            cluster.leader().onIngress(SimulatedCluster.raiseFeatureLevel(FeatureLevel.NEWEST));
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.muster.failover.simulation.invariant;
 
 import io.muster.failover.simulation.log.LogEntry;
-import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.log.SimulatedReplica;
 import io.muster.failover.simulation.log.SimulatedSnapshot;
 import io.muster.failover.simulation.model.MasterModel;
@@ -51,7 +50,7 @@ final class RestoredEngineEqual implements Invariant
             buffer.getBytes(offset, record);
             records.add(record);
         });
-        final Engine restored = new Engine(model.settings(), checks, SimulatedCluster.NEXT_LEVEL);
+        final Engine restored = new Engine(model.settings(), checks);
         records.forEach((record) -> restored.restore(new UnsafeBuffer(record), 0, record.length));
         restored.finishRestore();
         final String difference = engine.differenceFrom(restored);

@@ -1,6 +1,5 @@
 package io.muster.failover.simulation.leaderboard;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeLeaderboardEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaderboardChange;
@@ -134,10 +133,6 @@ public final class LeaderboardFeature implements SimulatedFeature
     @Override
     public void settle()
     {
-        if (world.checker().model().featureLevel() < Capability.LOSSLESS_TABLES.level())
-        {
-            return; // Like the release, the master then drops the scores that its table cannot take.
-        }
         fullAccounts.forEach((accountId) -> addTrophies(accountId, 2, -StoreLimits.BALANCE_MAX));
         world.await(ScoreOnce.NAME, SETTLE_MAX_MS, this::closeIfParked, "a season with parked scores stays open");
         final int running = read((reader) -> reader.board(BOARD)).season();

@@ -25,8 +25,8 @@ public final class SimulatedCluster
 {
     /** Number of replicas; two are a quorum. */
     public static final int MEMBERS = 3;
-    /** The feature level of the next release, which all replicas support. */
-    public static final int NEXT_LEVEL = FeatureLevel.NEWEST + 1;
+    /** The feature level of the last release, from which an upgrade begins. */
+    public static final int RELEASED_LEVEL = FeatureLevel.NEWEST - 1;
 
     /** Member id for "none", such as an unknown leader. */
     public static final int NO_MEMBER = -1;
@@ -214,7 +214,7 @@ public final class SimulatedCluster
 
     Engine newEngine()
     {
-        return new Engine(settings.engine(), random.any(), NEXT_LEVEL);
+        return new Engine(settings.engine(), random.any());
     }
 
     long timeMs(final int memberId, final long nowNs)

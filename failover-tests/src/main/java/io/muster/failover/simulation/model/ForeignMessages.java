@@ -1,6 +1,5 @@
 package io.muster.failover.simulation.model;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.CommandsHeldDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -10,7 +9,6 @@ import io.muster.codecs.TakeOverDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.failover.simulation.event.EventFields;
 import io.muster.failover.simulation.event.EventFieldsReader;
-import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.scan.TableScan;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.command.ApplyResult;
@@ -109,7 +107,7 @@ final class ForeignMessages implements EventObserver
     ForeignMessages(final MasterModel model)
     {
         this.model = model;
-        engine = new Engine(model.settings, 0, SimulatedCluster.NEXT_LEVEL);
+        engine = new Engine(model.settings, 0);
         engine.observe(this);
         blocks = new TableScan(engine, "blocks");
         blockFilters = new TableScan(engine, "block-gaps");
@@ -222,12 +220,9 @@ final class ForeignMessages implements EventObserver
             (command) -> Set.copyOf(blocks.rows("account", "blocked")));
         filtersByCommand.computeIfAbsent(engine.commandsApplied() - commandsBefore,
             (command) -> blockFilters.rows("id", "filter"));
-        if (engine.settings().level().has(Capability.SANCTIONS))
-        {
-            lackingByCommand.computeIfAbsent(engine.commandsApplied() - commandsBefore,
-                (command) -> users.rows("id", UserFields.REPLY_SEAT.name()).stream()
-                .filter((row) -> (row.get(1) & ReplyFields.LACKS_BLOCKS) != 0).map((row) -> row.get(0)).toList());
-        }
+        lackingByCommand.computeIfAbsent(engine.commandsApplied() - commandsBefore,
+            (command) -> users.rows("id", UserFields.REPLY_SEAT.name()).stream()
+            .filter((row) -> (row.get(1) & ReplyFields.LACKS_BLOCKS) != 0).map((row) -> row.get(0)).toList());
     }
 
     /** True if the master had neither the blocks of a user nor their filter at the present request for a seat. */

@@ -14,7 +14,6 @@ import io.muster.master.engine.Engine;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.event.EventObserver;
 import io.muster.master.engine.settings.EngineSettings;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 
 import java.util.Collection;
@@ -49,7 +48,8 @@ public final class MasterModel
     FollowedSeats followed;
     long nextUserId = 1;
     long nextInstanceId = 1;
-    int featureLevel = FeatureLevel.FIRST;
+    /** 0 before the first entry, which raises the level. */
+    int featureLevel;
     long nowMs;
     /** The wall clock of the leader. */
     long timestampMs;
@@ -207,15 +207,10 @@ public final class MasterModel
         return ApplyResult.APPLIED;
     }
 
-    boolean hasRooms()
+    /** Returns the bytes that a data field takes, its length included. */
+    static int dataBytes(final int length)
     {
-        return featureLevel >= FeatureLevel.ROOMS;
-    }
-
-    /** Returns the bytes that a data field of the level of rooms takes, its length included. */
-    int dataBytes(final int length)
-    {
-        return hasRooms() ? Short.BYTES + length : 0;
+        return Short.BYTES + length;
     }
 
     /** Returns the lowest feature level among the nodes that are up. */

@@ -4,14 +4,12 @@ import io.muster.codecs.CommandBatchDecoder;
 import io.muster.codecs.CommandsAppliedEncoder;
 import io.muster.codecs.CommandsWantedEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.NodeKind;
 import io.muster.codecs.PrimarySilentDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.failover.simulation.event.EventFields;
 import io.muster.master.engine.command.ApplyResult;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 
 /** Applies command batches of nodes to the model. */
@@ -45,7 +43,6 @@ final class ModelBatches
         if (isNew)
         {
             return registration() < 0 ? RefusalCode.NODE_UNKNOWN :
-                isKindUnknown(payload) ? RefusalCode.REGISTRATION_MALFORMED :
                 isTooOld(payload) ? RefusalCode.BUILD_TOO_OLD :
                 node != null && isInUse(node, payload) ? RefusalCode.NODE_ID_IN_USE : RefusalCode.NONE;
         }
@@ -58,12 +55,6 @@ final class ModelBatches
     {
         return batch.incarnation() > node.incarnation || batch.incarnation() < node.incarnation && !node.isUp &&
             model.nowMs - node.lastContactMs >= FORGET_MS;
-    }
-
-    private boolean isKindUnknown(final DirectBuffer payload)
-    {
-        return registerNode.wrapAndApplyHeader(payload, registration(), header).kind() == NodeKind.WORLD &&
-            model.featureLevel < FeatureLevel.WORLD;
     }
 
     private boolean isTooOld(final DirectBuffer payload)

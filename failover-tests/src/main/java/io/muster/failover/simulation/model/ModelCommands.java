@@ -38,7 +38,6 @@ import io.muster.codecs.UserDetachDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserLeaveDecoder;
 import io.muster.codecs.UserRequestDecoder;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -155,7 +154,7 @@ final class ModelCommands
         {
             users.enterProven(from, model.users.get(command.userId()), command);
         }
-        else if (command.accountId() > 0 && model.featureLevel >= FeatureLevel.WORLD)
+        else if (command.accountId() > 0)
         {
             model.world.on(from, command);
         }
@@ -211,8 +210,7 @@ final class ModelCommands
             return;
         }
         final int instanceId = MessageHeaderDecoder.ENCODED_LENGTH + Long.BYTES;
-        final boolean isOfRooms = template == CreateRoomDecoder.TEMPLATE_ID || template == JoinRoomDecoder.TEMPLATE_ID;
-        switch (isOfRooms && !model.hasRooms() ? 0 : template)
+        switch (template)
         {
             case CreateDecoder.TEMPLATE_ID ->
                 rooms.on(user, new CreateDecoder().wrapAndApplyHeader(message, 0, header));
@@ -242,7 +240,7 @@ final class ModelCommands
         instance.tags.clear();
         command.attributes().forEach((attribute) -> instance.attributes.put(attribute.name(), attribute.value()));
         command.tags().forEach((tag) -> instance.tags.add(tag.name()));
-        if (model.hasRooms() && command.actingVersion() >= DescribeInstanceDecoder.labelSinceVersion())
+        if (command.actingVersion() >= DescribeInstanceDecoder.labelSinceVersion())
         {
             instance.isLocked = command.isLocked() == BooleanType.TRUE;
             instance.isUnlisted = command.isUnlisted() == BooleanType.TRUE;

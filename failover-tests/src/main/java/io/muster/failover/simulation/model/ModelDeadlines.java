@@ -1,12 +1,10 @@
 package io.muster.failover.simulation.model;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.StopInstanceEncoder;
 import io.muster.failover.simulation.event.EventFields;
-import io.muster.master.engine.settings.FeatureLevel;
 
 import java.util.ArrayList;
 
@@ -41,7 +39,7 @@ final class ModelDeadlines
         }
         for (final ModelUser user : new ArrayList<>(model.detached))
         {
-            if (model.featureLevel < Capability.KEPT_PLACES.level() || nodes.sessionNodesUp() > 0)
+            if (nodes.sessionNodesUp() > 0)
             {
                 enforce(user);
             }
@@ -111,7 +109,7 @@ final class ModelDeadlines
         final boolean isKept = !node.instances.isEmpty() ||
             node.kind == NodeKind.GAME && node.isSuspended && node.suspectedMs < node.lastContactMs ||
             node.regionSilentMs > Math.max(0, model.nowMs - 2 * model.settings.leaseMs());
-        if (node.isUp && isKept && model.featureLevel >= FeatureLevel.SURVIVAL &&
+        if (node.isUp && isKept &&
             model.nowMs - node.lastContactMs < model.settings.leaseMs() + model.settings.reclaimMs())
         {
             node.isSuspended = true;

@@ -28,7 +28,7 @@ public final class ModelInstance
     long graceMs;
     /** True if only a match may seat players here. */
     boolean isReserved;
-    /** Null unless a player has created the instance at the level of rooms. */
+    /** Null unless a player has created the instance. */
     ModelRooms.RoomKind kind;
     long code;
     long version;

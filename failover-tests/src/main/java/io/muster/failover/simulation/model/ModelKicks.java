@@ -28,11 +28,6 @@ final class ModelKicks
 
     void kick(final ModelUser user, final int textBytes)
     {
-        if (!model.hasRooms())
-        {
-            users.kick(user, RefusalCode.LOGGED_OUT);
-            return;
-        }
         final Kick kick = new Kick(
             user.id, user.accountId != 0 ? List.of(user.accountId) : List.of(user.clientId, user.name), textBytes);
         byUser.put(user.id, kick);

@@ -1,6 +1,5 @@
 package io.muster.failover.simulation.model;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedEncoder;
@@ -80,8 +79,7 @@ final class ModelMailbox
     void transferLost(final long instanceId, final SeatReason reason)
     {
         final StoredMessage closed = seatClosed(0, instanceId, reason, 0);
-        predict(model.featureLevel < Capability.GROUP_TRAVEL.level() ? closed :
-            new StoredMessage(closed.event, closed.eventSeq, 0, TRANSFER_LOST_TOPIC, closed.bytes));
+        predict(new StoredMessage(closed.event, closed.eventSeq, 0, TRANSFER_LOST_TOPIC, closed.bytes));
     }
 
     private StoredMessage seatClosed(
@@ -91,7 +89,7 @@ final class ModelMailbox
         return message(
             SeatClosedEncoder.TEMPLATE_ID,
             requestSeq,
-            HEADER_BYTES + SeatClosedEncoder.BLOCK_LENGTH + model.dataBytes(textBytes),
+            HEADER_BYTES + SeatClosedEncoder.BLOCK_LENGTH + MasterModel.dataBytes(textBytes),
             instanceId, reason.value());
     }
 

@@ -9,7 +9,6 @@ import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.failover.simulation.runtime.InvariantViolation;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -71,8 +70,7 @@ final class ModelMatches
         for (final PlaceMatchDecoder.PlayersDecoder player : command.players())
         {
             users.add(model.users.get(player.userId()));
-            final int attributeBytes = player.skipAttributes();
-            ticketBytes.addInt(model.featureLevel < FeatureLevel.WORLD ? 0 : attributeBytes);
+            ticketBytes.addInt(player.skipAttributes());
         }
         command.skipRegion();
         final ModelInstance instance =

@@ -1,6 +1,5 @@
 package io.muster.failover.simulation.model;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.NodeDownEncoder;
 import io.muster.codecs.NodeGoneEncoder;
@@ -11,7 +10,6 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.failover.simulation.event.EventFields;
-import io.muster.master.engine.settings.FeatureLevel;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +31,7 @@ final class ModelNodes
     ModelNode register(final int nodeId, final long incarnation, final RegisterNodeDecoder command)
     {
         final ModelNode node = model.nodes.computeIfAbsent(nodeId, ModelNode::new);
-        final long saved = model.featureLevel >= Capability.SAVED_GAMES.level() ? command.savedIncarnation() : 0;
+        final long saved = command.savedIncarnation();
         final boolean isResuming = saved > 0 && (saved == node.incarnation || saved == node.savedIncarnation);
         if (node.isUp)
         {
@@ -71,8 +69,7 @@ final class ModelNodes
             }
         }
         drains.onRegistered(node, model.timestampMs);
-        if (node.kind == NodeKind.SESSION && model.featureLevel >= Capability.KEPT_PLACES.level() &&
-            sessionNodesUp() == 1)
+        if (node.kind == NodeKind.SESSION && sessionNodesUp() == 1)
         {
             model.detached.forEach((user) -> user.detachedMs = model.nowMs);
         }
@@ -154,8 +151,7 @@ final class ModelNodes
         }
         for (final ModelNode other : model.nodes.values())
         {
-            if (node.kind == NodeKind.GAME && other.kind == NodeKind.GAME &&
-                model.featureLevel >= FeatureLevel.SURVIVAL)
+            if (node.kind == NodeKind.GAME && other.kind == NodeKind.GAME)
             {
                 model.events.send(other, EventFields.of(NodeGoneEncoder.TEMPLATE_ID, node.id));
             }

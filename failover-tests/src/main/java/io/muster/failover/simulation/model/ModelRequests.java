@@ -1,6 +1,5 @@
 package io.muster.failover.simulation.model;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.OfferSeatEncoder;
@@ -16,7 +15,6 @@ import io.muster.codecs.UserUnseatedEncoder;
 import io.muster.codecs.seat.Causes;
 import io.muster.failover.simulation.event.EventFields;
 import io.muster.game.GameType;
-import io.muster.master.engine.settings.FeatureLevel;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -155,7 +153,7 @@ final class ModelRequests
         final ModelUser user, final ModelInstance instance, final int seat, final long requestSeq, final int dataBytes)
     {
         model.foreign.catchUp();
-        user.offerSeq = model.hasRooms() ? user.eventSeq : -1;
+        user.offerSeq = user.eventSeq;
         user.instance = instance;
         user.seat = seat;
         user.isAccepted = false;
@@ -170,7 +168,7 @@ final class ModelRequests
         model.events.send(instance.node,
             EventFields.of(OfferSeatEncoder.TEMPLATE_ID, instance.id, user.id, user.seat, user.name.hashCode()),
             OfferSeatEncoder.nameHeaderLength() + user.name.getBytes(StandardCharsets.UTF_8).length +
-                OfferSeatEncoder.joinDataHeaderLength() + model.dataBytes(0) + dataBytes);
+                OfferSeatEncoder.joinDataHeaderLength() + MasterModel.dataBytes(0) + dataBytes);
     }
 
     void leave(final ModelUser user, final long instanceId)
@@ -199,8 +197,7 @@ final class ModelRequests
     {
         final ModelInstance instance = hosted(from, instanceId);
         final ModelUser user = instance == null ? null : model.users.get(userId);
-        return user != null && user.instance == instance &&
-            (offerSeq < 0 || user.offerSeq < 0 || offerSeq == user.offerSeq) ? user : null;
+        return user != null && user.instance == instance && (offerSeq < 0 || offerSeq == user.offerSeq) ? user : null;
     }
 
     void started(final ModelNode from, final long instanceId, final int graceSeconds)
@@ -209,7 +206,7 @@ final class ModelRequests
         if (instance != null && !instance.isRunning)
         {
             instance.isRunning = true;
-            if (model.featureLevel >= Capability.GAME_GRACE_TIMES.level() && graceSeconds <= GameType.GRACE_SECONDS_MAX)
+            if (graceSeconds <= GameType.GRACE_SECONDS_MAX)
             {
                 instance.graceMs = graceSeconds * 1_000L;
             }
@@ -250,7 +247,7 @@ final class ModelRequests
     void on(final ModelNode from, final InstanceOverDecoder command)
     {
         final ModelInstance instance = hosted(from, command.instanceId());
-        if (instance != null && model.hasRooms())
+        if (instance != null)
         {
             instance.endTextBytes = command.reason() == instance.endReason ? instance.endTextBytes : 0;
             instance.endReason = reasonOf(command.reason(), SeatReason.INSTANCE_ENDED);
@@ -260,7 +257,7 @@ final class ModelRequests
 
     private SeatReason reasonOf(final SeatReason sent, final SeatReason defaultReason)
     {
-        return model.hasRooms() && sent != SeatReason.NULL_VAL && sent != SeatReason.SBE_UNKNOWN ? sent : defaultReason;
+        return sent != SeatReason.NULL_VAL && sent != SeatReason.SBE_UNKNOWN ? sent : defaultReason;
     }
 
     void on(final ModelNode from, final InstanceEndedDecoder command)
@@ -289,12 +286,11 @@ final class ModelRequests
         final ModelUser user = offered(from, command.instanceId(), command.userId(), command.eventSeq());
         if (user != null && !user.isAccepted && from.savedIncarnation == 0)
         {
-            final boolean hasCode = model.featureLevel >= FeatureLevel.WORLD && command.code() != RefusalCode.NONE &&
-                command.code() != RefusalCode.NULL_VAL;
+            final boolean hasCode = command.code() != RefusalCode.NONE && command.code() != RefusalCode.NULL_VAL;
             final SeatReason end = user.instance.endReason;
             users.revoke(user, end == null ? SeatReason.REMOVED_BY_GAME : end,
                 end != null ? Causes.codeOf(end) : hasCode ? command.code() : RefusalCode.SEAT_DECLINED,
-                model.hasRooms() ? command.textLength() : 0);
+                command.textLength());
         }
     }
 
@@ -304,7 +300,7 @@ final class ModelRequests
         if (user != null && user.isAccepted)
         {
             users.revoke(user, reasonOf(command.reason(), SeatReason.REMOVED_BY_GAME), RefusalCode.SEAT_DECLINED,
-                model.hasRooms() ? command.textLength() : 0);
+                command.textLength());
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.GameTypes;
@@ -161,7 +160,7 @@ final class ModelRooms
         user.createsUntilMs = Math.max(user.createsUntilMs, model.nowMs) + model.settings.createIntervalMs();
         final ModelInstance instance = requests.open(placement,
             kind.attributes.size() * StartInstanceEncoder.AttributesEncoder.sbeBlockLength() + kind.parameters.size());
-        instance.kind = model.hasRooms() ? kind.withSeats(placement.seats()) : null;
+        instance.kind = kind.withSeats(placement.seats());
         requests.offer(user, instance, user.requestSeq, joinBytes);
         return instance;
     }
@@ -213,7 +212,7 @@ final class ModelRooms
 
     private RefusalCode refusalOfBlocks(final ModelUser user, final ModelInstance instance, final boolean isMutual)
     {
-        final List<ModelUser> players = model.featureLevel < Capability.SANCTIONS.level() || user.accountId == 0 ?
+        final List<ModelUser> players = user.accountId == 0 ?
             List.of() : instance.users.stream().filter((it) -> !it.isSpectator()).toList();
         if (players.stream().filter((it) -> !model.foreign.lacksBlocks(it))
             .anyMatch((it) -> model.foreign.hasBlocked(it, user) || isMutual && model.foreign.hasBlocked(user, it)))

@@ -1,7 +1,6 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.HandOverDecoder;
@@ -64,9 +63,9 @@ final class ModelTransfers
         final Area area = new Area(
             GameTypes.head(command.buffer(), command.offset() + DefineAreaDecoder.gameTypeEncodingOffset()),
             command.capacity(), command.idleMs());
-        if (!model.hasRooms() || requests.place(area.type, area.capacity).refusal() == RefusalCode.GAME_TYPE_UNKNOWN)
+        if (requests.place(area.type, area.capacity).refusal() == RefusalCode.GAME_TYPE_UNKNOWN)
         {
-            return model.hasRooms() ? ApplyResult.GAME_TYPE_UNKNOWN : ApplyResult.MALFORMED;
+            return ApplyResult.GAME_TYPE_UNKNOWN;
         }
 
         areas.put(command.area(), area);
@@ -237,8 +236,7 @@ final class ModelTransfers
     {
         final Transfer transfer = transfers.get(user);
         return transfer != null && (transfer.phase == Phase.RETURNING ||
-            transfer.phase == Phase.ARRIVING && model.featureLevel >= Capability.GROUP_TRAVEL.level() &&
-            (transfer.kept == null || transfer.kept.endReason != null));
+            transfer.phase == Phase.ARRIVING && (transfer.kept == null || transfer.kept.endReason != null));
     }
 
     void onTakenOver(final ModelInstance instance)

@@ -36,7 +36,7 @@ public final class ModelUser
     /** The time up to which the user has used its rate of wrong codes. */
     long guessesUntilMs;
     long eventSeq;
-    /** The eventSeq of the latest OfferSeat; negative below the level of rooms. */
+    /** The eventSeq of the latest OfferSeat. */
     long offerSeq;
     ModelInstance instance;
     int seat;

@@ -1,7 +1,6 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.EndInstanceEncoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
@@ -41,11 +40,10 @@ final class ModelUsers
             refuse(from, connection, RefusalCode.USER_UNKNOWN);
             return;
         }
-        final boolean hasLogins = user.accountId != 0 && model.featureLevel >= Capability.ORDERED_LOGINS.level();
+        final boolean hasLogins = user.accountId != 0;
         final boolean hasKey = command.userId() != 0;
         final long loginId = LoginIds.of(command.keyGeneration());
-        final boolean hasMovedOn = hasKey && model.featureLevel >= Capability.ORDERED_LOGINS.level() &&
-            command.isReattachment() == BooleanType.TRUE && user.session != null &&
+        final boolean hasMovedOn = hasKey && command.isReattachment() == BooleanType.TRUE && user.session != null &&
             (user.session != from || user.connectionId != connection);
         if (hasMovedOn ||
             hasLogins && command.isReturn() == BooleanType.TRUE && loginId != LoginIds.of(user.keyGeneration))
@@ -111,7 +109,7 @@ final class ModelUsers
             .filter((node) -> node != from && node.kind == NodeKind.SESSION && node.isUp && !node.isDraining())
             .mapToLong((node) -> node.capacity).sum();
         final boolean isAtLimit = model.users.size() == model.settings.usersMax();
-        final boolean isFull = isAtLimit || model.featureLevel >= Capability.KEPT_PLACES.level() && places > 0 &&
+        final boolean isFull = isAtLimit || places > 0 &&
             (from.load() >= places || model.users.size() >= places + places * others / Math.max(1, from.capacity));
         if (isFull)
         {
@@ -144,7 +142,7 @@ final class ModelUsers
 
     void kick(final ModelUser user, final RefusalCode code)
     {
-        if (user.session != null && user.isSeated() && model.hasRooms())
+        if (user.session != null && user.isSeated())
         {
             sendLeft(user.session, user, user.connectionId, 0);
         }
@@ -162,8 +160,8 @@ final class ModelUsers
 
     void refuse(final ModelNode from, final long connection, final RefusalCode code, final int textBytes)
     {
-        model.events.send(
-            from, EventFields.of(UserRefusedEncoder.TEMPLATE_ID, connection, code.value()), model.dataBytes(textBytes));
+        model.events.send(from, EventFields.of(UserRefusedEncoder.TEMPLATE_ID, connection, code.value()),
+            MasterModel.dataBytes(textBytes));
     }
 
     private void attach(
@@ -259,8 +257,8 @@ final class ModelUsers
 
     void sendLeft(final ModelNode session, final ModelUser user, final long connection, final int textBytes)
     {
-        model.events.send(
-            session, EventFields.of(UserLeftEncoder.TEMPLATE_ID, connection, user.id), model.dataBytes(textBytes));
+        model.events.send(session, EventFields.of(UserLeftEncoder.TEMPLATE_ID, connection, user.id),
+            MasterModel.dataBytes(textBytes));
     }
 
     void remove(final ModelUser user)
@@ -273,7 +271,7 @@ final class ModelUsers
         removeFromNode(user);
         model.users.remove(user.id);
         model.usersByName.remove(user.name);
-        if (model.featureLevel >= Capability.SANCTIONS.level() && user.playerKey != 0)
+        if (user.playerKey != 0)
         {
             removedByPlayerKey.put(user.playerKey, user);
         }
@@ -352,21 +350,21 @@ final class ModelUsers
         }
     }
 
-    /** Asks the game to end; stops a starting instance, and every instance below the level of rooms. */
+    /** Asks the game to end, or stops a starting instance. */
     void end(final ModelInstance instance, final SeatReason reason, final int textBytes)
     {
         if (instance.endReason != null || model.followed != null)
         {
             return;
         }
-        instance.endReason = model.hasRooms() ? reason : SeatReason.INSTANCE_ENDED;
-        instance.endTextBytes = model.hasRooms() ? textBytes : 0;
-        if (model.hasRooms() && instance.isRunning)
+        instance.endReason = reason;
+        instance.endTextBytes = textBytes;
+        if (instance.isRunning)
         {
             model.endingSinceMs.put(instance, model.nowMs);
             model.events.sendRequired(instance.node,
                 EventFields.of(EndInstanceEncoder.TEMPLATE_ID, instance.id, reason.value()),
-                model.dataBytes(textBytes));
+                MasterModel.dataBytes(textBytes));
         }
         else
         {

@@ -131,6 +131,12 @@ public abstract class SimulatedNode extends NodeEndpoint
         }
     }
 
+    /** Gives the node the build of the last release. Call this before {@link #start}. */
+    public final void beginWithRelease()
+    {
+        installedLevel = SimulatedCluster.RELEASED_LEVEL;
+    }
+
     /** Restarts the process with a build that supports a feature level. */
     public final void install(final int featureLevel)
     {
@@ -159,13 +165,13 @@ public abstract class SimulatedNode extends NodeEndpoint
         }
         catch (final CodedException ex)
         {
-            if (ex.error() != ErrorCode.NODE_TOO_OLD || runningLevel == SimulatedCluster.NEXT_LEVEL)
+            if (ex.error() != ErrorCode.NODE_TOO_OLD || runningLevel == FeatureLevel.NEWEST)
             {
                 throw ex;
             }
             // The process ends, and an operator installs the new build.
             context.counters().count(SimulatedFault.OLD_NODE_REFUSED);
-            installedLevel = SimulatedCluster.NEXT_LEVEL;
+            installedLevel = FeatureLevel.NEWEST;
             kill();
             restartLater(0);
             return 0;

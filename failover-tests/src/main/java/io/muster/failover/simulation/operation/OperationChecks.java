@@ -10,7 +10,6 @@ import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.runtime.InvariantViolation;
 import io.muster.failover.simulation.scan.EngineScan;
 import io.muster.failover.simulation.scan.OperationRow;
-import io.muster.master.engine.settings.FeatureLevel;
 
 import java.util.HashMap;
 import java.util.List;
@@ -73,7 +72,7 @@ public final class OperationChecks
     private static void checkLevel(final SimulatedReplica replica, final LogEntry entry, final MasterModel model)
     {
         final int level = replica.engine().settings().level().inForce();
-        if (level > FeatureLevel.FIRST && replica.applied() == entry && level > model.lowestNodeLevel())
+        if (replica.applied() == entry && level > model.lowestNodeLevel())
         {
             throw new InvariantViolation("FeatureLevelNeverAhead", "after " + entry + " the cluster has level " +
                 level + ", but a node supports only " + model.lowestNodeLevel());

@@ -60,7 +60,7 @@ public final class SanctionFeature implements SimulatedFeature
     {
         final List<SimulatedPlayer> players = world.players().players();
         final long accountId = store.accountOf(players.get(random.below(players.size())));
-        if (accountId != 0 && accountId % BANNED_ONE_IN == 0 && !bans.refuses(accountId) && holds.hasSanctions())
+        if (accountId != 0 && accountId % BANNED_ONE_IN == 0 && !bans.refuses(accountId))
         {
             setBan(accountId, random.perMille(500) ? Long.MAX_VALUE : holds.timestampMs() + 1 + random.below(1_000));
             later(2_000, () -> setBan(accountId, 0));

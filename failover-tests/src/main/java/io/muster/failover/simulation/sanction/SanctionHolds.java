@@ -1,6 +1,5 @@
 package io.muster.failover.simulation.sanction;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.GuildChangedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.frame.FrameSchema;
@@ -59,11 +58,6 @@ final class SanctionHolds implements Invariant, EventObserver
         return timestampMs;
     }
 
-    boolean hasSanctions()
-    {
-        return engine.settings().level().has(Capability.SANCTIONS);
-    }
-
     @Override
     public void onStart(final MasterModel model)
     {
@@ -74,7 +68,7 @@ final class SanctionHolds implements Invariant, EventObserver
     @Override
     public void onEvent(final int nodeId, final DirectBuffer event, final int length)
     {
-        if (FrameSchema.templateId(event, 0) != GuildChangedDecoder.TEMPLATE_ID || !hasSanctions())
+        if (FrameSchema.templateId(event, 0) != GuildChangedDecoder.TEMPLATE_ID)
         {
             return;
         }
@@ -109,10 +103,6 @@ final class SanctionHolds implements Invariant, EventObserver
         timestampMs = Math.max(timestampMs, entry.timestampMs());
         tickMs = entry.kind() == LogEntry.LogEntryKind.TICK ? entry.timestampMs() : 0;
         wasCrowded |= table("guild-offers").room() < ROOM_MIN || table("feed").room() < ROOM_MIN;
-        if (!hasSanctions())
-        {
-            return;
-        }
 
         // The user of an account has its key epoch in place of a client id.
         final List<List<Long>> users = table("users").rows("account", UserFields.CLIENT.name()).stream()

@@ -54,7 +54,7 @@ final class CallerFacet implements PlayerFacet
     public void act(final SeededRandom random)
     {
         final long other = feature.facets.get(random.below(feature.facets.size())).accountId;
-        if (accountId != 0 && other != 0 && other != accountId && !isWaiting() && feature.hasServices())
+        if (accountId != 0 && other != 0 && other != accountId && !isWaiting())
         {
             final Sent call = new Sent();
             call.action = Bank.Action.values()[random.below(Bank.Action.values().length)];

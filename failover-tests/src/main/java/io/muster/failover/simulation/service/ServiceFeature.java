@@ -1,6 +1,5 @@
 package io.muster.failover.simulation.service;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.world.Owners;
 import io.muster.failover.simulation.node.SimulatedGameNode;
@@ -61,7 +60,7 @@ public final class ServiceFeature implements SimulatedFeature
     {
         final Player first = stage.player(0);
         final Player second = stage.player(1);
-        if (stage.featureLevel() >= 6 && stage.tick() <= TRADING_TICKS && stage.tick() % 5 == 0 &&
+        if (stage.tick() <= TRADING_TICKS && stage.tick() % 5 == 0 &&
             first != null && first.hasAccount() && second != null && second.hasAccount())
         {
             stage.trade(first, Map.of(Bank.SILVER, 3L), second, Map.of(Bank.GOLD, stage.tick() / 2), "barter");
@@ -87,11 +86,6 @@ public final class ServiceFeature implements SimulatedFeature
         });
     }
 
-    boolean hasServices()
-    {
-        return world.checker().model().engine().settings().level().has(Capability.SERVICES);
-    }
-
     @Override
     public void settle()
     {
@@ -110,7 +104,7 @@ public final class ServiceFeature implements SimulatedFeature
         final Supplier<List<Long>> minutes = () ->
             load(Owners.ofService("services"), "rounds", Saved.MAIN, Bank.Rounds.class)
             .map(Bank.Rounds::minutes).orElse(List.of());
-        world.await(TIMER_ONCE, SETTLE_MAX_MS, () -> !hasServices() || !minutes.get().isEmpty(), "the job never runs");
+        world.await(TIMER_ONCE, SETTLE_MAX_MS, () -> !minutes.get().isEmpty(), "the job never runs");
         InvariantViolation.check(Set.copyOf(minutes.get()).size() == minutes.get().size(), TIMER_ONCE,
             "the job has run in the minutes " + minutes.get());
     }

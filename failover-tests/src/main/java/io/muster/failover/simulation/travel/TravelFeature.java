@@ -1,10 +1,8 @@
 package io.muster.failover.simulation.travel;
 
-import io.muster.codecs.Capability;
 import io.muster.failover.simulation.area.AreaFeature;
 import io.muster.failover.simulation.area.TransferKeepsUser;
 import io.muster.failover.simulation.game.LedgerGameType;
-import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.match.MatchFeature;
 import io.muster.failover.simulation.model.MasterModel;
 import io.muster.failover.simulation.runtime.SeededRandom;
@@ -16,7 +14,6 @@ import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.game.GameType;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Towns and dungeons in the simulated world, between which groups travel. The world must have parties too. */
@@ -31,7 +28,6 @@ public final class TravelFeature implements SimulatedFeature
 
     private static final int LAYERS_MAX = 8;
     private static final int DEPLOY_MS_MAX = 4_000;
-    private static final int UPGRADE_MS_MAX = 8_000;
     private static final int OWN_GRACE_ONE_IN = 3;
     private static final int OWN_GRACE_SECONDS = 2;
     private static final int SETTLE_MS = 20_000;
@@ -43,7 +39,6 @@ public final class TravelFeature implements SimulatedFeature
     int graceSeconds;
 
     private final boolean usesStore;
-    private boolean isUpgraded;
     private LedgerGameType town;
     private LedgerGameType dungeon;
     private SimulatedWorld world;
@@ -71,12 +66,6 @@ public final class TravelFeature implements SimulatedFeature
         return EditionLoader.withEdition(new TravelGame.Type(name, inner, this));
     }
 
-    /** Lets the world begin one feature level before that of groups. A run with a plan raises the level later. */
-    public void beginBeforeGroups()
-    {
-        isUpgraded = true;
-    }
-
     /** Returns a feature that deploys new versions of the town. */
     public VersionFeature versions()
     {
@@ -90,10 +79,6 @@ public final class TravelFeature implements SimulatedFeature
         random = world.splitRandom();
         town = new LedgerGameType(TOWN, TravelGame.TOWN_SEATS, false, world.counters(), world.arrivals());
         dungeon = new LedgerGameType(DUNGEON, TravelGame.DUNGEON_SEATS, false, world.counters(), world.arrivals());
-        if (isUpgraded)
-        {
-            world.cluster().beginAt(Capability.GROUP_TRAVEL.level() - 1);
-        }
         world.checker().model().followSeats();
         world.checker().add(invariant);
         world.checker().add(new TransferKeepsUser());
@@ -107,21 +92,6 @@ public final class TravelFeature implements SimulatedFeature
         rules.dungeonTicks = 5 + random.below(20);
         graceSeconds = rules.dungeonTicks % OWN_GRACE_ONE_IN == 0 ? OWN_GRACE_SECONDS : 0;
         defineAreas();
-        if (isUpgraded)
-        {
-            world.schedule().schedule(random.below(UPGRADE_MS_MAX) * SimulatedWorld.MS, this::raiseLevel);
-        }
-    }
-
-    /** A fault may lose the command, so it is repeated. */
-    private void raiseLevel()
-    {
-        if (world.checker().model().featureLevel() < Capability.GROUP_TRAVEL.level())
-        {
-            Optional.ofNullable(world.cluster().leader()).ifPresent(
-                (leader) -> leader.onIngress(SimulatedCluster.raiseFeatureLevel(Capability.GROUP_TRAVEL.level())));
-            world.schedule().schedule(200 * SimulatedWorld.MS, this::raiseLevel);
-        }
     }
 
     /** Defines the areas, and repeats that until the log has them. */

@@ -88,12 +88,26 @@ public final class SimulatedWorld
         return scripted(seed, UnaryOperator.identity(), features);
     }
 
+    /** Returns a world for a script whose log and nodes have the level of the last release. It is not strict. */
+    public static SimulatedWorld scriptedRelease(final long seed, final SimulatedFeature... features)
+    {
+        final SimulatedWorld world = new SimulatedWorld(
+            SimulationShape.forScripts(UnaryOperator.identity()), new SeededRandom(seed), List.of(features));
+        world.cluster().beginAt(SimulatedCluster.RELEASED_LEVEL);
+        world.nodes().forEach(SimulatedNode::beginWithRelease);
+        return calmed(world);
+    }
+
     /** Returns a world for a script, with other limits. */
     public static SimulatedWorld scripted(
         final long seed, final UnaryOperator<EngineSettings> limits, final SimulatedFeature... features)
     {
-        final SimulatedWorld world =
-            new SimulatedWorld(SimulationShape.forScripts(limits), new SeededRandom(seed), List.of(features));
+        return calmed(
+            new SimulatedWorld(SimulationShape.forScripts(limits), new SeededRandom(seed), List.of(features)));
+    }
+
+    private static SimulatedWorld calmed(final SimulatedWorld world)
+    {
         world.start();
         world.calm();
         world.awaitConvergence();

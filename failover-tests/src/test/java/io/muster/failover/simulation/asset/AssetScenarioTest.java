@@ -39,7 +39,8 @@ final class AssetScenarioTest
 
     private final StoreFeature store = new StoreFeature();
     private final AssetFeature assets = new AssetFeature(store);
-    private final SimulatedWorld world = SimulatedWorld.scripted(1, store, new GuildFeature(store), assets);
+    private final SimulatedWorld world =
+        SimulatedWorld.scriptedRelease(1, store, new GuildFeature(store), assets);
     private final SimulatedPlayer ada = login();
     private final long adaId = store.accountOf(ada);
 

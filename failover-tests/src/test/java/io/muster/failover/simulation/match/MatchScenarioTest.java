@@ -15,10 +15,10 @@ import io.muster.codecs.match.PlayerAttributes;
 import io.muster.codecs.match.QueueRoute;
 import io.muster.codecs.match.TicketPoints;
 import io.muster.failover.simulation.fault.UpgradeScenario;
-import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.model.ModelOperations;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.world.SimulatedWorld;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class MatchScenarioTest
 {
     private final MatchFeature match = new MatchFeature();
-    private final SimulatedWorld world = SimulatedWorld.scripted(1, match);
+    private final SimulatedWorld world = SimulatedWorld.scriptedRelease(1, match);
 
     @BeforeEach
     void putQueues()
@@ -348,8 +348,7 @@ class MatchScenarioTest
         new UpgradeScenario(world.schedule(), world.cluster(), world.nodes()).start(8_000 * SimulatedWorld.MS);
         world.run(8_000);
         world.awaitConvergence();
-        assertEquals(
-            SimulatedCluster.NEXT_LEVEL, world.cluster().leader().replica().engine().settings().level().inForce());
+        assertEquals(FeatureLevel.NEWEST, world.cluster().leader().replica().engine().settings().level().inForce());
 
         awaitTogether(5_000, player, waiting(0, "duel"));
     }

@@ -1,7 +1,7 @@
 package io.muster.failover.simulation.model;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -58,7 +58,7 @@ class EngineModelTest
     }
 
     @Test
-    void shouldFollowTheModelFromLevelFourToAccountsAndWorldNodes()
+    void shouldFollowTheModelWithAccountsAndWorldNodes()
     {
         for (long seed = 201; seed <= 200 + runs() / 4; seed++)
         {
@@ -74,16 +74,18 @@ class EngineModelTest
     }
 
     @Test
-    void shouldFollowTheModelFromLevelFourToRoomsAndKicks()
+    void shouldFollowTheModelWithRoomsAndKicksAcrossAnUpgrade()
     {
-        for (long seed = 301; seed <= 300 + runs() / 4; seed++)
+        for (long seed = 301; seed <= 300 + runs() / 2; seed++)
         {
             final RandomEngineRun randomRun =
                 new RandomEngineRun(seed, receivedKinds, RandomEngineRun.SETTINGS.with(ClusterSetting.NODES_MAX, 7));
             run(randomRun, seed, STEPS / 8, STEPS);
             randomRun.addWorld();
             randomRun.useRooms();
-            run(randomRun, seed, 2 * STEPS, STEPS);
+            run(randomRun, seed, STEPS, STEPS);
+            randomRun.raiseLevel(FeatureLevel.NEWEST);
+            run(randomRun, seed, STEPS, STEPS);
         }
 
         assertTrue(receivedKinds.containsAll(List.of("EndInstance", "Refused CODE_UNKNOWN", "Refused INSTANCE_LOCKED",
@@ -98,7 +100,6 @@ class EngineModelTest
             final RandomEngineRun randomRun =
                 new RandomEngineRun(seed, receivedKinds, RandomEngineRun.SETTINGS.with(ClusterSetting.NODES_MAX, 7));
             randomRun.addWorld();
-            randomRun.raiseLevel(Capability.KEPT_PLACES.level());
             run(randomRun, seed, STEPS, STEPS / 2);
         }
 

@@ -10,10 +10,10 @@ import io.muster.codecs.OperationKind;
 import io.muster.codecs.RaiseFeatureLevelEncoder;
 import io.muster.codecs.RevokeKeysEncoder;
 import io.muster.codecs.TargetKind;
+import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.settings.EngineSettings;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -24,7 +24,10 @@ import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** A random run of the engine and the model. After each step both must have the same events and the same state. */
+/**
+ * A random run of the engine and the model, from the level of the last release. After each step both must have the
+ * same events and the same state.
+ */
 final class RandomEngineRun
 {
     /** Limits so low that each of them is reached. */
@@ -68,6 +71,7 @@ final class RandomEngineRun
         comparison = new ModelComparison(engine(), model, receivedKinds);
         random = new Random(seed);
         commands = new RandomCommands(random, model);
+        raiseLevel(SimulatedCluster.RELEASED_LEVEL);
     }
 
     /** Runs one step and the comparison. */
@@ -117,15 +121,10 @@ final class RandomEngineRun
         comparison.compareState();
     }
 
-    /** Raises the feature level and adds two world nodes, for which the settings must have room. */
+    /** Adds two world nodes, for which the settings must have room. */
     void addWorld()
     {
-        final ScriptedNode early = new ScriptedNode(6, NodeKind.WORLD, 1);
-        early.addRegistration("localhost");
-        assertEquals(ApplyResult.REGISTRATION_MALFORMED, apply(early.batch(1, 1, 0)));
-
-        raiseLevel(FeatureLevel.WORLD);
-        nodes.addAll(List.of(early, new ScriptedNode(7, NodeKind.WORLD, 1)));
+        nodes.addAll(List.of(new ScriptedNode(6, NodeKind.WORLD, 1), new ScriptedNode(7, NodeKind.WORLD, 1)));
         commands.useAccounts();
     }
 

@@ -148,17 +148,6 @@ class TravelScenarioTest
     }
 
     @Test
-    void shouldRefuseAGroupBelowItsFeatureLevel()
-    {
-        travel.beginBeforeGroups();
-        meetInTown();
-
-        travel.rules.send(userIds(), false);
-
-        expectRefusal(party, RefusalCode.TEMPLATE_UNKNOWN);
-    }
-
-    @Test
     void shouldRefuseAGroupWithAMemberThatIsAway()
     {
         meetInTown();
@@ -452,8 +441,7 @@ class TravelScenarioTest
             travel.rules.refusals.stream().map(TravelRules.Refusal::code).collect(Collectors.toSet()));
         for (final SimulatedPlayer member : told)
         {
-            // Below the level of groups the master is not asked.
-            assertEquals(code == RefusalCode.TEMPLATE_UNKNOWN ? List.of() : List.of(code), facetOf(member).failures);
+            assertEquals(List.of(code), facetOf(member).failures);
         }
         party.forEach((member) -> assertEquals(townId, member.instanceId()));
         assertEquals(List.of(), travel.rules.joined);
