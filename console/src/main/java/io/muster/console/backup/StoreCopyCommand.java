@@ -32,7 +32,7 @@ import java.util.Objects;
     description = {
         "Stop the server or all world nodes first. The copy keeps the identity of the databases, so masters and" +
             " spools accept it. It is compared with the source, and its ledger is audited. The same command" +
-            " continues a copy that has stopped. See docs/operating/store-copy.md."
+            " continues a copy that has stopped. See docs/operating/databases.md#from-sqlite-to-postgresql."
     },
     exitCodeList = {
         "0:the copy is complete",
