@@ -57,7 +57,7 @@ public final class MasterSettings
         status = statusSettings(settings);
         isWitnessRequired = settings.flag(
             "master.witness", true, "send nothing before a majority has the same result; off is unsafe");
-        engine = EngineSettingsParser.parse(settings, EngineSettings.DEFAULT);
+        engine = EngineSettingsParser.parse(settings, EngineSettingsParser.ofNewCluster());
 
         leaderTimeoutNs = settings.durationNs(
             "master.leaderTimeout", "500ms", "50ms", "60s", "silence of the leader that starts an election");

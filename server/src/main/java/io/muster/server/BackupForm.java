@@ -25,8 +25,7 @@ final class BackupForm
     BackupForm(final Settings settings, final NodeAlerts alerts)
     {
         this.alerts = alerts;
-        isCompressed = settings.flag("server.compressBackups", false,
-            "store new backups compressed; true by default unless the server began with 0.4");
+        isCompressed = settings.flag("server.compressBackups", true, "store new backups compressed");
         final String url =
             settings.text(URL, "", "s3://BUCKET/PREFIX that receives a copy of each backup; empty: none");
         final String endpoint = settings.text(ENDPOINT, "", "URL of the store with that bucket; empty: Amazon's");

@@ -178,7 +178,7 @@ public final class Server implements Node
         {
             resources.add(directory).check();
             checkPorts();
-            directory.open();
+            directory.open(settings.ownDefaults);
             backups.budget.open();
             plan.write(masterSettings, adminSettings, url());
             resources.add(() -> ClusterFile.delete(plan.data()));

@@ -10,6 +10,7 @@ import io.muster.operations.local.BackgroundCluster;
 import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.HostsFile;
 import io.muster.operations.local.ServerPlan;
+import io.muster.server.disk.BudgetSettings;
 import org.agrona.CloseHelper;
 
 import java.io.File;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * The data directory of a server: its lock, and the checks that this server may use the data.
@@ -92,32 +94,46 @@ final class ServerDirectory implements AutoCloseable
     }
 
     /**
-     * True if the server began with 0.5 or later, or begins now. An earlier server keeps the defaults of its release.
-     * The mark lies among the secrets, so it outlasts a restore and moves with them.
+     * Returns the file with the defaults that are this server's own. It lies among the secrets, so it outlasts a
+     * restore and moves with them.
      */
-    static boolean hasNewDefaults(final ServerPlan plan)
+    static Path defaultsFile(final ServerPlan plan)
     {
-        return Files.exists(defaultsMark(plan)) ||
-            !Files.exists(ServerPlan.lockFile(plan.data())) && !Files.exists(HostsFile.in(plan.data()));
+        return plan.statusTokenFile().resolveSibling("defaults.conf");
     }
 
-    private static Path defaultsMark(final ServerPlan plan)
+    /**
+     * Returns the defaults that {@link #open} writes once. Data from before 0.5 have no mark {@code new-defaults}, and
+     * their operator has never agreed that backups give way, unless by a budget.
+     */
+    static Map<String, String> ownDefaults(final ServerPlan plan, final boolean hasBudget)
     {
-        return plan.statusTokenFile().resolveSibling("new-defaults");
+        final Path file = defaultsFile(plan);
+        if (Files.exists(file))
+        {
+            return Settings.of(file, Map.of()).given();
+        }
+        final boolean hasData =
+            Files.exists(ServerPlan.lockFile(plan.data())) || Files.exists(HostsFile.in(plan.data()));
+        return hasData && !hasBudget && !Files.exists(file.resolveSibling("new-defaults")) ?
+            Map.of(BudgetSettings.MAKE_ROOM, "false") : Map.of();
     }
 
     /** Creates the directory, which only its owner may read, and locks it. */
-    void open() throws IOException
+    void open(final Map<String, String> ownDefaults) throws IOException
     {
         if (!Files.exists(plan.data()))
         {
             DurableFiles.createDirectories(plan.data().getParent());
             DurableFiles.createDirectories(plan.data(), FileModes.attributes(plan.data(), FileModes.PRIVATE_FOLDER));
         }
-        if (hasNewDefaults(plan) && !Files.exists(defaultsMark(plan)))
+        // After a kill, a lock without this file would make a new server look like an old one.
+        if (!Files.exists(defaultsFile(plan)))
         {
-            DurableFiles.createDirectories(defaultsMark(plan).getParent());
-            DurableFiles.write(defaultsMark(plan), "This server has the defaults of Muster 0.5.\n");
+            DurableFiles.createDirectories(defaultsFile(plan).getParent());
+            DurableFiles.write(defaultsFile(plan), ownDefaults.entrySet().stream()
+                .map((it) -> it.getKey() + " = " + it.getValue() + "\n")
+                .collect(Collectors.joining("", "# Defaults of this server. Each settings file overrides them.\n", "")));
         }
         if (lock == null)
         {

@@ -10,6 +10,7 @@ import io.muster.operations.local.HostsFile;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.local.ServerPlan;
 import io.muster.server.acme.AcmeSettings;
+import io.muster.server.disk.BudgetSettings;
 import io.muster.session.gateway.GatewaySettings;
 
 import java.nio.file.Files;
@@ -49,11 +50,9 @@ final class ServerSettings
         Map.entry("match.ticketsMax", "20000"),
         Map.entry("capture.ring", "2m"),
         Map.entry("capture.max", "512m"),
+        Map.entry("capture.compress", "true"),
         Map.entry("node.threads", "compact"),
         Map.entry("readApi.host", "127.0.0.1"));
-    /** These flags are on for a new server. A server of an earlier release keeps its files as they were. */
-    private static final List<String> ON_IF_NEW =
-        List.of("server.compressBackups", "server.makeRoom", "capture.compress");
     /** The server itself reads these. Its nodes get the values of the plan. */
     private static final Set<String> OF_SERVER =
         Set.of("master.members", "master.memberId", "node.statusHost", "node.statusPort");
@@ -65,6 +64,7 @@ final class ServerSettings
     final StatusSettings status;
     final List<Path> furtherJars;
     final Optional<AcmeSettings> acme;
+    final Map<String, String> ownDefaults;
 
     private final Settings given;
     private final Map<String, String> defaults = new HashMap<>(DEFAULTS);
@@ -101,10 +101,8 @@ final class ServerSettings
         // Once a start has deployed the project, its queues come and go only with versions.
         options.project().queues().filter((queues) -> !Files.exists(deployments()))
             .ifPresent((queues) -> defaults.put("match.queueDir", queues));
-        if (ServerDirectory.hasNewDefaults(plan))
-        {
-            ON_IF_NEW.forEach((flag) -> defaults.put(flag, "true"));
-        }
+        ownDefaults = ServerDirectory.ownDefaults(plan, BudgetSettings.diskMaxOf(given) > 0);
+        defaults.putAll(ownDefaults);
         acme = AcmeSettings.of(given, plan.data(), plan.serverCount());
         acme.map(AcmeSettings::defaults).ifPresent(defaults::putAll);
         defaults.putAll(options.defaults());

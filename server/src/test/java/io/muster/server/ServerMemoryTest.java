@@ -14,11 +14,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ServerMemoryTest
@@ -43,26 +41,19 @@ class ServerMemoryTest
     }
 
     @Test
-    void shouldKeepTheHeapOfAServerThatBeganWithTheLastRelease(@TempDir final Path data) throws IOException
+    void shouldSizeTheHeapByTheMemory() throws IOException
     {
-        assertTrue(flagsOf(false, "--data", data.toString()).endsWith("-Xmx256m"));
-
-        Files.createFile(data.resolve("server.lock"));
-        assertEquals("", flagsOf(false, "--data", data.toString(), "my-game"));
-        assertEquals("", flagsOf(false, "--data=" + data));
-        assertTrue(flagsOf(true, "--data=" + data).endsWith("-Xmx256m"));
-
-        Files.createFile(Files.createDirectory(data.resolve("conf")).resolve("new-defaults"));
-        assertTrue(flagsOf(false, "--data=" + data).endsWith("-Xmx256m"));
+        assertTrue(flagsOf(1_024).endsWith("-Xmx256m"));
+        assertTrue(flagsOf(1_380).endsWith("-Xmx612m"));
+        assertTrue(flagsOf(699).contains("M0113"));
     }
 
-    /** Returns the flags that the launch script adds in 1 GiB. Only its functions run, since it may start a build. */
-    private static String flagsOf(final boolean isLimited, final String... arguments) throws IOException
+    /** Returns the flags that the launch script adds. Only its functions run, since it may start a build. */
+    private static String flagsOf(final int memoryMib) throws IOException
     {
         final String script = "eval \"$(sed -n '/^[a-z_0-9]*()$/,/^}$/p; /^server_mib_/p' ../muster)\"\n" +
-            "MUSTER_JVM= memory_mib=1024 is_limited=$0; size_server serve \"$@\"; echo -n \"${options[*]}\"";
-        final List<String> command = new ArrayList<>(List.of("bash", "-c", script, isLimited ? "1" : "0"));
-        command.addAll(List.of(arguments));
+            "MUSTER_JVM= memory_mib=$0; size_server serve; echo -n \"${options[*]}\"";
+        final List<String> command = List.of("bash", "-c", script, String.valueOf(memoryMib));
         return new String(new ProcessBuilder(command).redirectErrorStream(true).start().getInputStream().readAllBytes(),
             StandardCharsets.UTF_8);
     }

@@ -6,7 +6,6 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.SettingDescription;
 import io.muster.node.settings.Settings;
 import io.muster.operations.local.PortBlock;
-import io.muster.operations.local.ServerPlan;
 import io.muster.server.project.Project;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -147,22 +145,32 @@ class ServerTest
         }
     }
 
-    @Test
-    void shouldGiveNewDefaultsOnlyToAServerThatThisReleaseHasCreated() throws IOException
+    @ParameterizedTest
+    @CsvSource({
+        ", server.diskMax=0, true",
+        "server.lock conf/new-defaults, server.diskMax=0, true",
+        "server.lock, server.diskMax=0, false",
+        "conf/hosts.json, server.diskMax=0, false",
+        "server.lock, server.diskMax=1g, true",
+        "server.lock, server.makeRoom=true, true" })
+    void shouldDeleteBackupsForRoomUnlessTheDataHaveAlwaysKeptThem(
+        final String files, final String setting, final boolean makesRoom) throws IOException
     {
-        final ServerPlan plan = new ServerPlan(data, "0=127.0.0.1:" + ports.port(0), 0);
-        try (ServerDirectory directory = new ServerDirectory(plan))
+        Files.createDirectory(data.resolve("conf"));
+        for (final String file : files == null ? new String[0] : files.split(" "))
         {
-            directory.open();
+            Files.createFile(data.resolve(file));
         }
-        assertTrue(ServerDirectory.hasNewDefaults(plan));
 
-        Files.delete(data.resolve("conf/new-defaults"));
-        try (ServerDirectory ofEarlierRelease = new ServerDirectory(plan))
+        for (int start = 0; start < 2; start++)
         {
-            ofEarlierRelease.open();
+            final Settings settings = settingsOf(setting);
+            try (Server server = server(settings))
+            {
+                server.open(Throwable::printStackTrace);
+            }
+            assertTrue(settings.toText().contains("server.makeRoom = " + makesRoom), settings::toText);
         }
-        assertFalse(ServerDirectory.hasNewDefaults(plan));
     }
 
     private void stamp(final String text) throws IOException

@@ -3,13 +3,8 @@ package io.muster.failover.shared;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
-import io.muster.node.settings.NewClusterLimits;
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -21,17 +16,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class LimitsTest
 {
     @Test
-    void shouldHaveTheLimitsOfThePackagesAndRefuseALimitBeyondTheMemory(final SharedCluster cluster) throws IOException
+    void shouldHaveTheDefaultLimitsAndRefuseALimitBeyondTheMemory(final SharedCluster cluster)
     {
         final String inForce = cluster.operator.run("settings list");
-        final List<String> packaged =
-            Files.readAllLines(Path.of(System.getProperty("muster.root"), "deploy/conf/master.conf"));
 
-        NewClusterLimits.VALUES.forEach((name, value) ->
-        {
-            assertTrue(Pattern.compile(name + " +" + value + " ").matcher(inForce).find(), inForce);
-            assertTrue(packaged.contains(name + " = " + value), name);
-        });
+        assertTrue(Pattern.compile("master.scoresMax +2000000 ").matcher(inForce).find(), inForce);
+        assertTrue(Pattern.compile("master.partiesMax +250000 ").matcher(inForce).find(), inForce);
         final Operator.CommandOutput refused = cluster.operator.execute("settings set master.usersMax 60000000");
         assertTrue(refused.hasError(ErrorCode.VALUE_REFUSED) && refused.err().contains("(master-0)"), refused::err);
     }

@@ -2,7 +2,6 @@ package io.muster.master.settings;
 
 import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.settings.EngineSettings;
-import io.muster.node.settings.NewClusterLimits;
 import io.muster.node.settings.SettingDescription;
 import io.muster.node.settings.Settings;
 
@@ -84,7 +83,7 @@ public final class EngineSettingsParser
 
     /**
      * Returns the limits and times that are in force until the log of a replica has its own. A log of schema 1 has
-     * none: its master wrote them to the file {@code engine.conf}. All other logs begin with the defaults.
+     * none: its master wrote them to the file {@code engine.conf}. All other logs begin with the same values.
      *
      * @throws io.muster.node.error.CodedException if that file is malformed.
      */
@@ -94,10 +93,22 @@ public final class EngineSettingsParser
         return Files.exists(file) ? parse(Settings.of(file, Map.of()), EngineSettings.DEFAULT) : EngineSettings.DEFAULT;
     }
 
-    /** Returns the limits and times of a new cluster of {@code up} or the packages. */
+    /**
+     * Returns the defaults of the settings, which a new cluster writes into its log. {@link EngineSettings#DEFAULT}
+     * cannot take their place, because stored logs that do not name a limit have run with the value there.
+     */
     public static EngineSettings ofNewCluster()
     {
-        return replace(EngineSettings.DEFAULT, NewClusterLimits.VALUES);
+        return EngineSettings.DEFAULT
+            .with(ClusterSetting.BLOCKS_MAX, 1_000_000)
+            .with(ClusterSetting.FEED_MAX, 262_144)
+            .with(ClusterSetting.GUILD_MEMBERS_MAX, 1_000_000)
+            .with(ClusterSetting.GUILDS_MAX, 100_000)
+            .with(ClusterSetting.MUTES_MAX, 100_000)
+            .with(ClusterSetting.PARTIES_MAX, 250_000)
+            // A closed season keeps its scores for a while beside the next one.
+            .with(ClusterSetting.SCORES_MAX, 2_000_000)
+            .with(ClusterSetting.STANDBYS_MAX, 100_000);
     }
 
     private static long ms(final long durationNs)

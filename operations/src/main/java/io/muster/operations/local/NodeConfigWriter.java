@@ -6,7 +6,6 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.OpenFileLimit;
-import io.muster.node.settings.NewClusterLimits;
 import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.ThreadMode;
 
@@ -139,19 +138,8 @@ final class NodeConfigWriter
     private Map<String, String> allLines(final NodeSpec spec)
     {
         final Map<String, String> lines = lines(spec);
-        if (spec.kind() == ProcessKind.MASTER && !hasLog())
-        {
-            lines.putAll(NewClusterLimits.VALUES);
-        }
         lines.putAll(plan.settings(spec.kind()));
         return lines;
-    }
-
-    /** A log has its own limits. Other limits in the file could keep the build that wrote the log from starting. */
-    private boolean hasLog()
-    {
-        return plan.nodes(ProcessKind.MASTER).stream().anyMatch(
-            (master) -> plan.data().resolve(master.name()).resolve("cluster/recording.log").toFile().length() > 0);
     }
 
     /** Returns the settings that follow from the plan, with their values in HOCON. */

@@ -42,18 +42,13 @@ class NodeConfigWriterTest
     }
 
     @Test
-    void shouldWriteTheLargeLimitsOnlyBeforeAMasterHasALog() throws Exception
+    void shouldWriteOnlyTheLimitsThatAreGiven() throws Exception
     {
-        final Path config = plan.nodes(ProcessKind.MASTER).get(0).config();
         new NodeConfigWriter(plan.with(ProcessKind.MASTER, "master.mutesMax", "7")).write();
-        assertTrue(Files.readAllLines(config).containsAll(List.of("master.guildsMax = 100000", "master.mutesMax = 7")));
+
+        assertEquals(List.of("master.mutesMax = 7"), Files.readAllLines(plan.nodes(ProcessKind.MASTER).get(0).config())
+            .stream().filter((line) -> line.matches("master\\.(mutes|guilds|scores)Max .*")).toList());
         assertFalse(new NodeConfigWriter(plan).isFixed("master.guildsMax"));
-
-        final Path cluster = Files.createDirectories(plan.data().resolve("master-2/cluster"));
-        Files.write(cluster.resolve("recording.log"), new byte[64]);
-        new NodeConfigWriter(plan).write();
-
-        assertFalse(Files.readString(config).contains("master.guildsMax"));
     }
 
     @Test

@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 /** The limits of a server's budget, and the places of its files. */
 public final class BudgetSettings
 {
+    public static final String MAKE_ROOM = "server.makeRoom";
+
     /** The budget acts this much above a floor, so that no writer reaches its floor between two checks. */
     static final long MARGIN_BYTES = 32L << 20;
 
@@ -47,17 +49,22 @@ public final class BudgetSettings
         this.data = data;
         this.captures = captures;
         this.databases = databases;
-        final long given = settings.bytes("server.diskMax", "0", "0", "1048576g",
-            "space of all files of the server on the volume of its data; 0: as much as the volume has");
+        final long given = diskMaxOf(settings);
         settings.require(given == 0 || given >= MARGIN_BYTES, "server.diskMax must be 0, or at least 32m");
         bytesMax = given == 0 ? Long.MAX_VALUE : given;
         reserveBytes = Math.max(FLOOR_BYTES, masterBytesMin) + MARGIN_BYTES;
         captureReserveBytes = Math.max(reserveBytes, captureBytesMin + MARGIN_BYTES);
-        dropsBackups = settings.flag("server.makeRoom", given > 0,
-            "older backups, and then old events, are deleted if the next backup fits only without them; on for a " +
-            "new server, and with server.diskMax");
+        dropsBackups = settings.flag(MAKE_ROOM, true,
+            "older backups, and then old events, are deleted if the next backup fits only without them");
         final String eventDir = settings.isGiven("events.file.dir") ? settings.text("events.file.dir", "", "") : "";
         events = eventDir.isEmpty() ? data.resolve("events") : Path.of(eventDir).toAbsolutePath();
         dropsEvents = dropsBackups && eventDir.isEmpty() && !settings.isGiven("events.file.keep");
+    }
+
+    /** Returns the value of {@code server.diskMax}; 0 if the volume is the limit. */
+    public static long diskMaxOf(final Settings settings)
+    {
+        return settings.bytes("server.diskMax", "0", "0", "1048576g",
+            "space of all files of the server on the volume of its data; 0: as much as the volume has");
     }
 }

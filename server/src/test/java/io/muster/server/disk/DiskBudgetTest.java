@@ -34,7 +34,7 @@ class DiskBudgetTest
     private static final long MIB = 1 << 20;
     private static final long HOUR_MS = 3_600_000;
 
-    private final Map<String, String> given = new HashMap<>(Map.of("server.makeRoom", "true"));
+    private final Map<String, String> given = new HashMap<>();
     private final List<String> log = new ArrayList<>();
     private final List<Path> databases = new ArrayList<>();
 
@@ -164,9 +164,9 @@ class DiskBudgetTest
     }
 
     @Test
-    void shouldKeepTheBackupsAndEventsOfAnExistingServer() throws Exception
+    void shouldKeepBackupsAndEventsWithoutMakeRoom() throws Exception
     {
-        given.clear();
+        given.put("server.makeRoom", "false");
         addBackups(3);
         addEvents();
 
@@ -210,7 +210,7 @@ class DiskBudgetTest
     @Test
     void shouldKeepToAGivenLimit() throws Exception
     {
-        given.clear();
+        given.put("server.makeRoom", "false");
         given.put("server.diskMax", "400m");
         addBackups(2);
         assertNull(open().makeRoomForBackup());

@@ -69,7 +69,7 @@ public record EngineSettings(
     /** Upper bound of the size of a NodeUp event. A new node receives one for every other node at once. */
     public static final int NODE_UP_BYTES_MAX = 600;
 
-    /** The default values. */
+    /** The values with which each log begins. Never change them: a log names only the values that differ. */
     public static final EngineSettings DEFAULT = new EngineSettings(
         256, 1_000_000, 100_000, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000,
         2_000, 16, 1_000, 10_000, 500, 20_000, 4_000, 1_000, 60_000, 5_000, false, 16_384);
