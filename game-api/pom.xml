@@ -18,7 +18,7 @@
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>
-        <!-- Optional: only the bridges for games of release 022749e name its types, as those games do. -->
+        <!-- Optional: the API uses only constants of it, which the compiler copies. -->
         <dependency>
             <groupId>io.muster</groupId>
             <artifactId>muster-codecs</artifactId>

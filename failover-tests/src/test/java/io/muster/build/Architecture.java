@@ -56,9 +56,8 @@ final class Architecture
     private static final DescribedPredicate<JavaClass> VALUE_LIMITS =
         describe("@Range and @Max", (type) -> type.getName().matches("io\\.muster\\.game\\.typed\\.(Range|Max)"));
 
-    /** The rehearsals and two deprecated bridges are above the packages that their released names put them in. */
-    private static final Pattern RELEASED_PLACE =
-        Pattern.compile("io\\.muster\\.(?:game|client\\.wire)\\.\\w*(Rehears|GameNode|KnownNodes).*");
+    /** The rehearsals are above the packages that their released names put them in. */
+    private static final Pattern RELEASED_PLACE = Pattern.compile("io\\.muster\\.game\\.\\w*Rehears.*");
 
     /** The generated codecs are slow to import, and use only each other and Agrona. */
     private static final Pattern GENERATED =
@@ -153,12 +152,11 @@ final class Architecture
             .flatMap((rule) -> violations(rule).stream()).toList();
     }
 
-    /** A game can be written and tested with Agrona as its only dependency; the bridges for 022749e need more. */
+    /** A game can be written and tested with Agrona as its only dependency. */
     List<String> gameServerDependencies()
     {
         return Stream.of(
             classes().that().resideInAnyPackage(GAME_API)
-                .and().haveNameNotMatching(".*\\.(Legacy(Game|Calls)|Description|Vocabulary|GameNode)")
                 .should().onlyDependOnClassesThat(resideInAnyPackage(GAME_API)
                     .or(resideInAnyPackage(JSON, LIMITS, "io.muster.game.spi", "org.agrona..", "java.."))
                     .or(describe("arrays", JavaClass::isArray)).or(VALUE_LIMITS)),

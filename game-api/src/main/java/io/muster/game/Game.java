@@ -32,7 +32,7 @@ import org.agrona.MutableDirectBuffer;
  * <p>
  * {@link Rehearsal} runs a game in a unit test, without any server.
  */
-public interface Game extends LegacyGame
+public interface Game
 {
     /** Returned by {@link #snapshot} of a game that does not support snapshots. */
     int NO_SNAPSHOT = -1;
@@ -58,7 +58,7 @@ public interface Game extends LegacyGame
      */
     default boolean joinAttempt(final int seat, final Player player)
     {
-        return LegacyCalls.joinAttempt(this, seat, player);
+        return true;
     }
 
     /**
@@ -66,7 +66,6 @@ public interface Game extends LegacyGame
      */
     default void join(final int seat, final Player player)
     {
-        LegacyCalls.join(this, seat, player);
     }
 
     /**
@@ -75,7 +74,6 @@ public interface Game extends LegacyGame
      */
     default void leave(final int seat, final Player player, final LeaveReason reason)
     {
-        LegacyCalls.leave(this, seat, reason);
     }
 
     /**

@@ -23,8 +23,8 @@ public final class GameRandom
     /** Null without a key. */
     private ChaCha20 stream;
     private long state;
-    @SuppressWarnings("deprecation")
-    private Dice dice;
+    /** Always null. The snapshots of typed games that keep a generator have a place for each of its fields. */
+    private Object dice;
 
     /** Creates a generator with a seed, and without a key. */
     public GameRandom(final long seed)
@@ -95,16 +95,5 @@ public final class GameRandom
         }
         key = BufferCopies.of(newKey, 0, newKey.capacity());
         stream = key.capacity() == 0 ? null : new ChaCha20(key);
-    }
-
-    /** Returns the view for {@link LegacyStage#dice}. It is created once, so that a game's calls allocate nothing. */
-    @SuppressWarnings("deprecation")
-    Dice dice()
-    {
-        if (dice == null)
-        {
-            dice = new Dice(this);
-        }
-        return dice;
     }
 }

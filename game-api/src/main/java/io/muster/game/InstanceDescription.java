@@ -6,8 +6,7 @@ package io.muster.game;
  * <p>
  * At first nothing is set. Setting the same value again is cheap, so a game need not remember what it has set.
  */
-@SuppressWarnings("deprecation")
-public final class InstanceDescription extends Description
+public final class InstanceDescription
 {
     private final AttributeSchema schema;
     private final String[] words;
@@ -29,7 +28,6 @@ public final class InstanceDescription extends Description
      *
      * @throws IllegalArgumentException when the game type declares no such word attribute, or the word is malformed.
      */
-    @Override
     public InstanceDescription set(final String attribute, final String word)
     {
         final int number = require(attribute, AttributeKind.WORD);
@@ -47,7 +45,6 @@ public final class InstanceDescription extends Description
      *
      * @throws IllegalArgumentException when the game type declares no such number attribute.
      */
-    @Override
     public InstanceDescription set(final String attribute, final long value)
     {
         final int number = require(attribute, AttributeKind.NUMBER);
@@ -64,7 +61,6 @@ public final class InstanceDescription extends Description
      *
      * @throws IllegalArgumentException when the game type declares no such attribute.
      */
-    @Override
     public InstanceDescription clear(final String attribute)
     {
         final int number = schema.attribute(attribute);
@@ -79,7 +75,6 @@ public final class InstanceDescription extends Description
      *
      * @throws IllegalArgumentException when the game type declares no such tag.
      */
-    @Override
     public InstanceDescription tag(final String tag, final boolean isOn)
     {
         final int number = schema.tag(tag);
@@ -90,7 +85,6 @@ public final class InstanceDescription extends Description
     }
 
     /** Returns the word of an attribute, or null if it is not set. */
-    @Override
     public String word(final String attribute)
     {
         final int number = require(attribute, AttributeKind.WORD);
@@ -98,7 +92,6 @@ public final class InstanceDescription extends Description
     }
 
     /** Returns the number of an attribute, or a default if it is not set. */
-    @Override
     public long number(final String attribute, final long defaultValue)
     {
         final int number = require(attribute, AttributeKind.NUMBER);
@@ -106,7 +99,6 @@ public final class InstanceDescription extends Description
     }
 
     /** True if a tag is set. */
-    @Override
     public boolean isTagged(final String tag)
     {
         final int number = schema.tag(tag);
@@ -121,7 +113,6 @@ public final class InstanceDescription extends Description
     }
 
     /** For the host: true if anything has changed since {@link #markSent}. */
-    @Override
     public boolean isChanged()
     {
         return isChanged;
@@ -134,14 +125,12 @@ public final class InstanceDescription extends Description
     }
 
     /** For the host: returns the number of attributes that are set. */
-    @Override
     public int attributeCount()
     {
         return Long.bitCount(attributesSet);
     }
 
     /** For the host: true if the attribute with this number is set. */
-    @Override
     public boolean isSet(final int attribute)
     {
         return (attributesSet & 1L << attribute) != 0;
@@ -160,28 +149,24 @@ public final class InstanceDescription extends Description
     }
 
     /** For the host: returns the number of tags that are set. */
-    @Override
     public int tagCount()
     {
         return Long.bitCount(tags);
     }
 
     /** For the host: true if the tag with this number is set. */
-    @Override
     public boolean isTagged(final int tag)
     {
         return (tags & 1L << tag) != 0;
     }
 
     /** For the host: returns the tags as a bit set; bit n is the tag with number n. */
-    @Override
     public long tags()
     {
         return tags;
     }
 
     /** For the host: sets these tags and no others, and clears all attributes. */
-    @Override
     public void restore(final long setTags)
     {
         tags = setTags;

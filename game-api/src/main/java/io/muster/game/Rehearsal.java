@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
  * It calls the game by the same rules as a game node and enforces the same limits, but rethrows the game's exceptions.
  * Its {@link #store} applies each write at once, and the game receives the outcome at the next tick. Not thread-safe.
  */
-public final class Rehearsal extends LegacyRehearsal
+public final class Rehearsal
 {
     /** An event sent to one seat. Two outputs are equal if their ticks, seats and bytes are. */
     public record Output(long tick, int seat, DirectBuffer payload)
@@ -460,7 +460,6 @@ public final class Rehearsal extends LegacyRehearsal
     }
 
     /** Returns the attributes and tags that the game has set. */
-    @Override
     public InstanceDescription description()
     {
         return runner.stage().description();
@@ -473,7 +472,7 @@ public final class Rehearsal extends LegacyRehearsal
         final int length = runner.snapshot(buffer, 0);
         rethrow(runner.snapshotFailure());
         check(length >= 0, "the game does not support snapshots");
-        return withHostState(Arrays.copyOf(buffer.byteArray(), length));
+        return Arrays.copyOf(buffer.byteArray(), length);
     }
 
     /** Returns the events that the game has passed to {@link Stage#record}, in order. */
@@ -548,14 +547,12 @@ public final class Rehearsal extends LegacyRehearsal
         return runner().stage().config(record);
     }
 
-    @Override
     GameRunner runner()
     {
         return runner;
     }
 
-    @Override
-    void applyEffects()
+    private void applyEffects()
     {
         runner.applyEffects();
         rethrow(runner.failure());

@@ -15,7 +15,7 @@ import java.util.function.IntConsumer;
  * a scoreboard, a clock. Only the newest value of each key is buffered, so only that reaches a player that was
  * disconnected. Events and states are not ordered with each other; both carry their tick.
  */
-public interface Stage extends LegacyStage
+public interface Stage
 {
     /** Maximum length of an event or a state, in bytes. */
     int OUTPUT_BYTES_MAX = 4096;
@@ -43,10 +43,6 @@ public interface Stage extends LegacyStage
     /** Maximum length of a reason for a player, in bytes of UTF-8. A longer text is cut. */
     int TEXT_BYTES_MAX = 160;
 
-    /** @deprecated use {@link GameType#inputBytesMax()}, whose default is this value. */
-    @Deprecated
-    int INPUT_BYTES_MAX = 1024;
-
     /** Returns the number of the current or last tick; 0 before the first. */
     long tick();
 
@@ -69,7 +65,6 @@ public interface Stage extends LegacyStage
     GameRandom random();
 
     /** Returns the attributes and tags by which players and operators find this instance. The game sets them. */
-    @Override
     InstanceDescription description();
 
     /** Returns the room of this instance, which the game can lock, unlist and label. */

@@ -24,8 +24,5 @@
  * <p>
  * One worker thread owns each game and all objects passed to it. The exception is {@link io.muster.game.LoadingGame},
  * which loads on another thread.
- * <p>
- * Games written against release 022749e run through deprecated bridges: the types whose names begin with
- * {@code Legacy}, and {@code Dice}, {@code Description} and {@code Vocabulary}. A new game needs none of them.
  */
 package io.muster.game;

@@ -42,6 +42,14 @@ final class LinkCheck
         List.of("byte", "char", "double", "float", "int", "long", "short", "boolean", "void");
     private static final int PROBLEMS_SHOWN_MAX = 10;
 
+    /** The methods of a game in release 0.1, with their successors. Such a game links, but would miss these calls. */
+    private static final Map<Member, Member> NEVER_CALLED = Map.of(
+        new Member("joinAttempt", "(ILjava/lang/String;)Z"), new Member("joinAttempt", "(ILio/muster/game/Player;)Z"),
+        new Member("join", "(ILjava/lang/String;)V"), new Member("join", "(ILio/muster/game/Player;)V"),
+        new Member("leave", "(ILio/muster/codecs/SeatReason;)V"),
+        new Member("leave", "(ILio/muster/game/Player;Lio/muster/game/LeaveReason;)V"));
+    private static final String GAME = "io/muster/game/Game";
+
     private final ClassLoader loader;
     private final Map<String, Optional<ClassFile>> files = new HashMap<>();
     private final Set<String> problems = new LinkedHashSet<>();
@@ -56,6 +64,7 @@ final class LinkCheck
      * @param file   the jar or its copy.
      * @param loader finds the classes of the file and of the API.
      * @throws CodedException GAME_JAR_UNUSABLE, with the names of the classes, methods and fields that do not fit.
+     *                        Its cause is then an {@link IncompatibleClassChangeError}.
      */
     static void check(final String jar, final File file, final ClassLoader loader)
     {
@@ -75,7 +84,7 @@ final class LinkCheck
         {
             throw ErrorCode.GAME_JAR_UNUSABLE.exception(jar + " does not fit the game API of this version: " +
                 check.problems.stream().limit(PROBLEMS_SHOWN_MAX).collect(Collectors.joining("; ")) +
-                ". Build the game against this version");
+                ". Build the game against this version", new IncompatibleClassChangeError());
         }
     }
 
@@ -100,6 +109,8 @@ final class LinkCheck
         if (!Modifier.isAbstract(file.access()))
         {
             hierarchy(file.name()).ifPresent((types) -> checkAbstractMethods(file, types));
+            hierarchy(file.name()).filter((types) -> types.stream().anyMatch((type) -> type.name().equals(GAME)))
+                .ifPresent((types) -> checkFormerMethods(file, types));
         }
     }
 
@@ -128,6 +139,18 @@ final class LinkCheck
                 problems.add(text(file.name()) + " does not implement " + text(type.name(), method));
             }
         }));
+    }
+
+    private void checkFormerMethods(final ClassFile file, final List<ClassFile> types)
+    {
+        NEVER_CALLED.forEach((former, present) ->
+        {
+            if (types.stream().anyMatch((type) -> Modifier.isPublic(type.members().getOrDefault(former, 0))) &&
+                types.stream().noneMatch((type) -> !type.name().equals(GAME) && type.members().containsKey(present)))
+            {
+                problems.add(text(file.name(), former) + " is never called: implement " + text(GAME, present));
+            }
+        });
     }
 
     /** Returns a class and all its supertypes; empty if one of them is missing. */

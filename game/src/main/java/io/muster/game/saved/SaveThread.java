@@ -7,6 +7,7 @@ import io.muster.game.version.LoadedVersion;
 import io.muster.game.version.VersionLibrary;
 import io.muster.node.disk.StopReport;
 import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import io.muster.node.status.Counters;
 import io.muster.node.time.RunClock;
 import org.agrona.ErrorHandler;
@@ -51,7 +52,11 @@ public final class SaveThread implements AutoCloseable
             wakeOthers, onFailure);
     }
 
-    /** Adds the versions that saved games need. The games of one that cannot be loaded are reported later. */
+    /**
+     * Adds the versions that saved games need. The games of a missing or damaged jar are reported later, and deleted.
+     *
+     * @throws CodedException GAME_JAR_UNUSABLE if a jar needs another game API, with which its games could resume.
+     */
     public void loadVersions(final VersionLibrary library)
     {
         for (final long checksum : channel.recovered().stream().mapToLong((game) -> game.version).distinct().toArray())
@@ -65,6 +70,12 @@ public final class SaveThread implements AutoCloseable
             }
             catch (final CodedException ex)
             {
+                if (ex.getCause() instanceof IncompatibleClassChangeError)
+                {
+                    throw ErrorCode.GAME_JAR_UNUSABLE.exception("saved games cannot resume, and are kept. Let them " +
+                        "end on the release that saved them, or delete their jar to give them up: " +
+                        ex.getMessage().substring(ex.error().code().length() + 1), ex);
+                }
                 channel.log(ex.getMessage());
             }
         }

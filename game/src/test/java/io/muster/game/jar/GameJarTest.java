@@ -99,6 +99,20 @@ class GameJarTest
     }
 
     @Test
+    void shouldRefuseAGameThatWouldMissItsCallsForMethodsOf022749e() throws IOException
+    {
+        final String former = SOURCE.replace("SEATS", "2")
+            .replace("public void init", "public void join(int seat, String name) { } public void init");
+        final Path jar = build(former);
+
+        final String message = assertThrows(CodedException.class, () -> new GameJar(jar)).getMessage();
+
+        assertTrue(message.contains("author.Toy.join(int, java.lang.String) is never called: implement"), message);
+        assertEquals(1, new GameJar(build(former.replace("public void init",
+            "public void join(int seat, io.muster.game.Player player) { } public void init"))).types().size());
+    }
+
+    @Test
     void shouldUseTheRebuiltGameForNewInstancesOnly() throws IOException
     {
         final GameJar jar = new GameJar(build("first", 4));

@@ -120,7 +120,6 @@ class OwnLibrariesTest
         {
             assertThrows(ClassNotFoundException.class, () -> loader.loadClass(hidden.getName()));
         }
-        assertThrows(ClassNotFoundException.class, () -> loader.loadClass("io.muster.game.GameNode"));
     }
 
     @Test

@@ -40,7 +40,7 @@ class ReleasedJarsTest
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"022749e", "85d26fa", "25af58f2", "93ca4c75"})
+    @ValueSource(strings = {"85d26fa", "25af58f2", "93ca4c75"})
     void shouldRehearseAGameAsItsReleaseDid(final String release) throws Exception
     {
         final List<GameType> types = GameJarLoader.load(file(release, "roll.jar"), "the jar");
@@ -102,15 +102,6 @@ class ReleasedJarsTest
     }
 
     @Test
-    void shouldCompileTheSourceOfAGameOf022749e() throws Exception
-    {
-        compile("022749e", "-Xlint:none", System.getProperty("java.class.path"));
-
-        assertRehearses("022749e", getClass().getClassLoader(), folder);
-    }
-
-    /** The bridges name a type of the codecs, which the project of such a game does not have. */
-    @Test
     void shouldCompileAndRehearseAGameOf85d26faWithTheApiAndAgronaAlone() throws Exception
     {
         final Path api = locationOf(GameType.class);
@@ -126,7 +117,7 @@ class ReleasedJarsTest
         "uses the missing class io.muster.game.host.Repertoire",
         "io.muster.game.instance.InstanceCounters.outputsPressed",
         "does not implement long io.muster.game.Stage.tick()" })
-    void shouldRefuseAJarThatCannotBeBridgedAndNameTheReason(final String reason) throws Exception
+    void shouldRefuseAJarThatDoesNotLinkAndNameTheReason(final String reason) throws Exception
     {
         final Path jar = file("022749e", "unbridged.jar");
 
@@ -136,10 +127,22 @@ class ReleasedJarsTest
         assertTrue(refusal.getMessage().contains(reason), refusal::getMessage);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"uses the missing ", "Build the game against this version"})
+    void shouldRefuseAJarThatUsesTheApiOf022749e(final String part) throws Exception
+    {
+        final Path jar = file("022749e", "roll.jar");
+
+        final CodedException refusal = assertThrows(CodedException.class, () -> new GameJar(jar));
+
+        assertEquals(ErrorCode.GAME_JAR_UNUSABLE, refusal.error());
+        assertTrue(refusal.getMessage().contains(part), refusal::getMessage);
+    }
+
     @Test
     void shouldCheckTheJarOfAGameOnTheClassPath() throws Exception
     {
-        final Path jar = Files.copy(file("022749e", "roll.jar"), folder.resolve("roll.jar"));
+        final Path jar = Files.copy(file("85d26fa", "roll.jar"), folder.resolve("roll.jar"));
         final Path unbridged = Files.copy(jar, folder.resolve("unbridged.jar"));
         try (FileSystem from = FileSystems.newFileSystem(file("022749e", "unbridged.jar"));
             FileSystem to = FileSystems.newFileSystem(unbridged))
