@@ -210,7 +210,6 @@ class DiskBudgetTest
     @Test
     void shouldKeepToAGivenLimit() throws Exception
     {
-        given.put("server.makeRoom", "false");
         given.put("server.diskMax", "400m");
         addBackups(2);
         assertNull(open().makeRoomForBackup());
