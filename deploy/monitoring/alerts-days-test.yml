@@ -13,13 +13,3 @@ tests:
       - expr: count by (cluster) (ALERTS{alertname="MusterMixed",alertstate="firing",severity="ticket"})
         eval_time: 24h
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
-  - interval: 1m
-    input_series:
-      - {series: 'muster_feature_level_supported{cluster="good"}', values: 2x10200}
-      - {series: 'muster_feature_level_supported{cluster="bad"}', values: 2x10200}
-      - {series: 'muster_feature_level{cluster="good"}', values: 2x10200}
-      - {series: 'muster_feature_level{cluster="bad"}', values: 1x10200}
-    promql_expr_test:
-      - expr: count by (cluster) (ALERTS{alertname="MusterUpgradeUnfinished",alertstate="firing",severity="ticket"})
-        eval_time: 168h
-        exp_samples: [{labels: '{cluster="bad"}', value: 1}]

@@ -587,3 +587,19 @@ tests:
       - expr: count by (cluster) (ALERTS{alertname="MusterStandbyDiverged",alertstate="firing",severity="ticket"})
         eval_time: 45m
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_feature_level_supported{cluster="good"}', values: 8x60}
+      - {series: 'muster_feature_level_supported{cluster="bad"}', values: 8x60}
+      - {series: 'muster_feature_level_supported{cluster="good-server"}', values: 8x60}
+      - {series: 'muster_feature_level_supported{cluster="bad-server"}', values: 8x60}
+      - {series: 'muster_feature_level{cluster="good"}', values: 8x60}
+      - {series: 'muster_feature_level{cluster="bad"}', values: 7x60}
+      - {series: 'muster_feature_level{cluster="good-server"}', values: 7x60}
+      - {series: 'muster_feature_level{cluster="bad-server"}', values: 7x60}
+      - {series: 'muster_alert{cluster="good-server",alert="MusterUpgradeUnfinished"}', values: 0x60}
+      - {series: 'muster_alert{cluster="bad-server",alert="MusterUpgradeUnfinished"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterUpgradeUnfinished",alertstate="firing",severity="ticket"})
+        eval_time: 20m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}, {labels: '{cluster="bad-server"}', value: 1}]

@@ -384,14 +384,18 @@ groups:
           summary: The nodes have had different builds for a day
           runbook: docs/operating/monitoring.md#mustermixed
       - alert: MusterUpgradeUnfinished
-        expr: min by (cluster) (muster_feature_level_supported) > max by (cluster) (muster_feature_level)
-        for: 7d
+        # A server judges this itself, since it may be about to finalize.
+        expr: >-
+          max by (cluster) (muster_alert{alert="MusterUpgradeUnfinished"} == 1)
+          or min by (cluster) (muster_feature_level_supported) > max by (cluster) (muster_feature_level)
+          unless max by (cluster) (muster_alert{alert="MusterUpgradeUnfinished"})
+        for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: A higher feature level has been possible for a week
+          summary: The upgrade is not finalized; once you need no way back, run ./muster upgrade finalize
           runbook: docs/operating/monitoring.md#musterupgradeunfinished
       - alert: MusterCertificate
-        # A process judges its certificate itself, since it may renew short-lived ones. Earlier builds do not.
+        # A process judges its certificate itself, since it may renew short-lived ones.
         expr: >-
           muster_alert{alert="MusterCertificate"} == 1
           or (muster_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400

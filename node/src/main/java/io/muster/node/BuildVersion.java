@@ -8,6 +8,9 @@ public final class BuildVersion
     /** Such as {@code 0.4.0}. The first two numbers name the release. */
     public static final String NAME = "0.6.0-SNAPSHOT";
 
+    /** The first two numbers of the version, such as {@code 0.6}. */
+    public static final String RELEASE = NAME.replaceFirst("^(\\d+\\.\\d+).*", "$1");
+
     private BuildVersion()
     {
     }

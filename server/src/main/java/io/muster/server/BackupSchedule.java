@@ -146,7 +146,7 @@ final class BackupSchedule implements AutoCloseable
     }
 
     /** Returns the problem, or null. */
-    private String backUpIfDue() throws InterruptedException
+    private synchronized String backUpIfDue() throws InterruptedException
     {
         try
         {
@@ -156,25 +156,47 @@ final class BackupSchedule implements AutoCloseable
             {
                 return null;
             }
-            // A lower server.backupsKept must also free a full disk.
-            kept.prune(keep, limits);
-            String problem = budget.makeRoomForBackup();
-            if (problem == null)
-            {
-                problem = problemOf(form.run(plan.data(), kept.dir()));
-            }
-            if (problem == null)
-            {
-                kept.lastGood();
-                kept.prune(keep, limits);
-                budget.onBackup();
-            }
-            return problem;
+            return backUp();
         }
         catch (final CodedException | UncheckedIOException ex)
         {
             return ex.getMessage();
         }
+    }
+
+    /**
+     * Makes a backup now, also if the schedule is off, and holds it as the way back from an upgrade.
+     *
+     * @throws CodedException SERVER_BACKUP_FAILED.
+     */
+    synchronized Path backUpBeforeFinalize() throws InterruptedException
+    {
+        // Without a schedule, the backups in the directory are those of the operator.
+        final String problem = intervalMs > 0 ? backUp() : problemOf(form.run(plan.data(), kept.dir()));
+        if (problem != null)
+        {
+            throw ErrorCode.SERVER_BACKUP_FAILED.exception(problem);
+        }
+        return kept.holdLastGood();
+    }
+
+    /** Returns the problem, or null. */
+    private String backUp() throws InterruptedException
+    {
+        // A lower server.backupsKept must also free a full disk.
+        kept.prune(keep, limits);
+        String problem = budget.makeRoomForBackup();
+        if (problem == null)
+        {
+            problem = problemOf(form.run(plan.data(), kept.dir()));
+        }
+        if (problem == null)
+        {
+            kept.lastGood();
+            kept.prune(keep, limits);
+            budget.onBackup();
+        }
+        return problem;
     }
 
     /** Uploads the newest backup. So a failed upload is repeated after each pause, and holds back no local backup. */

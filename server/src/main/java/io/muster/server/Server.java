@@ -5,6 +5,7 @@ import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
 import io.muster.match.MatchNode;
 import io.muster.node.NodeResources;
+import io.muster.node.alert.AlertKind;
 import io.muster.node.alert.NodeAlerts;
 import io.muster.node.capture.CaptureSettings;
 import io.muster.node.error.CodedException;
@@ -37,6 +38,7 @@ import io.muster.server.disk.BudgetSettings;
 import io.muster.server.page.PublicSite;
 import io.muster.server.page.VersionPages;
 import io.muster.server.project.Project;
+import io.muster.server.upgrade.UpgradeWatch;
 import io.muster.session.SessionNode;
 import io.muster.session.gateway.GatewaySettings;
 import io.muster.session.version.PublicFiles;
@@ -84,6 +86,7 @@ public final class Server implements Node
     private final BackupSchedule backups;
     private final AlertSender notifications;
     private final ServerDirectory directory;
+    private final UpgradeWatch upgrade;
     private final Optional<DomainCertificate> certificate;
 
     private ErrorHandler onFailure;
@@ -122,6 +125,7 @@ public final class Server implements Node
         notifications = new AlertSender(new AlertSettings(settings.ofServer(), () -> settings.of(ProcessKind.WORLD)),
             plan.data().resolve("alerts.json"), alerts, Settings::printWarning);
         directory = new ServerDirectory(plan);
+        upgrade = new UpgradeWatch(new ServerUpgrade(this, plan.data(), admin, world, backups), alerts, plan.data());
         given.require(session.gatewaySettings().webSocketPort != 0 && admin.port() != 0,
             "commands must find a server, so session.webSocketPort and admin.port cannot be 0");
         certificate =
@@ -162,11 +166,13 @@ public final class Server implements Node
         open(onAnyFailure);
         final List<Path> jars = served.build(url(), settings.furtherJars, directory.isNew());
         certificate.map(resources::add).ifPresent(DomainCertificate::start);
+        // With this fact, the monitor leaves the alert about the upgrade to the server.
+        alerts.fact(AlertKind.UPGRADE_FACT, directory.isNew() ? null : "not checked yet");
         startNodes();
         startGameNode(jars, Map.of(), false);
         notifications.start(url().replaceAll("^\\w+://|/$", ""), plan.node(ProcessKind.MASTER).name(),
             () -> hasStarted ? admin.state() : null);
-        resources.add(new MetricAlerts(alerts, plan.data().resolve("upgrade-since"))).start(this::metrics);
+        resources.add(new MetricAlerts(alerts)).start(this::metrics);
         return description();
     }
 
@@ -274,6 +280,7 @@ public final class Server implements Node
             timer.scheduleWithFixedDelay(this::stamp, STAMP_INTERVAL_MS, STAMP_INTERVAL_MS, TimeUnit.MILLISECONDS);
             resources.add(timer::shutdown);
             resources.add(backups).start();
+            upgrade.start();
             hasStarted = true;
         }
         return hasStarted;
@@ -311,10 +318,11 @@ public final class Server implements Node
         return cluster.node(kind, plan.node(kind).number());
     }
 
-    private void stamp()
+    /** Records the feature level of the master, and returns the highest one that it has reported. */
+    int stamp()
     {
-        cluster.status(node(ProcessKind.MASTER))
-            .ifPresent((status) -> directory.stamp((int)status.number(NodeStatus.FEATURE_LEVEL)));
+        return directory.stamp(cluster.status(node(ProcessKind.MASTER))
+            .map((status) -> (int)status.number(NodeStatus.FEATURE_LEVEL)).orElse(0));
     }
 
     private String metrics()
@@ -358,6 +366,8 @@ public final class Server implements Node
     @Override
     public Throwable explain(final Thread thread, final Throwable failure)
     {
+        // Each failure of the process passes through here.
+        upgrade.onFailure();
         final StartingNode gameNode = game;
         return gameNode == null ? failure : gameNode.node().explain(thread, failure);
     }
@@ -379,6 +389,6 @@ public final class Server implements Node
     public synchronized void close()
     {
         isClosed = true;
-        CloseHelper.closeAll(notifications, served, game, resources);
+        CloseHelper.closeAll(upgrade, notifications, served, game, resources);
     }
 }

@@ -154,12 +154,12 @@ final class ServerDirectory implements AutoCloseable
         lock = channel;
     }
 
-    /** Records the feature level that the master has reported, if it is higher than the recorded one. */
-    synchronized void stamp(final int level)
+    /** Records the feature level that the master has reported, if it is higher. Returns the higher of the two. */
+    synchronized int stamp(final int level)
     {
         if (level <= featureLevel)
         {
-            return;
+            return featureLevel;
         }
         try
         {
@@ -171,6 +171,7 @@ final class ServerDirectory implements AutoCloseable
         {
             System.err.println(ErrorCode.FILE_UNWRITABLE.exception("cannot write " + stampFile + ": " + ex).report());
         }
+        return level;
     }
 
     @Override

@@ -188,10 +188,21 @@ public final class WorldNode implements Node
     /** Returns the SQLite files of all shards and of the accounts; none before the start. Any thread may call this. */
     public List<Path> databaseFiles()
     {
-        return openStore == null ? List.of() :
-            Stream.concat(openStore.urls().stream(), Stream.of(accountSettings.url()))
-            .filter((url) -> url.product() == DatabaseUrl.Product.SQLITE).map((url) -> url.file().toAbsolutePath())
-            .toList();
+        return databases().filter((url) -> url.product() == DatabaseUrl.Product.SQLITE)
+            .map((url) -> url.file().toAbsolutePath()).toList();
+    }
+
+    /** True if all shards and the accounts are SQLite files in one directory. Any thread may call this. */
+    public boolean hasAllDatabasesIn(final Path dir)
+    {
+        return openStore != null && databases().allMatch((url) -> url.product() == DatabaseUrl.Product.SQLITE &&
+            url.file().toAbsolutePath().normalize().getParent().equals(dir.toAbsolutePath().normalize()));
+    }
+
+    private Stream<DatabaseUrl> databases()
+    {
+        return openStore == null ? Stream.empty() :
+            Stream.concat(openStore.urls().stream(), Stream.of(accountSettings.url()));
     }
 
     /** Returns the read API, for a process that embeds this node; null before the start, and if it is off. */

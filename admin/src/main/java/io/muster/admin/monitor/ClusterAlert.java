@@ -1,6 +1,8 @@
 package io.muster.admin.monitor;
 
 import io.muster.node.alert.AlertKind;
+import io.muster.node.alert.NodeAlerts;
+import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.report.FillingTable;
 
@@ -64,6 +66,11 @@ record ClusterAlert(String name, String target, boolean isCritical, String text,
                 "The table " + it.table() + (it.records() >= it.limit() ? " is full" : " is filling up"),
                 it.advice()))));
         alerts.addAll(ReportedAlerts.of(cluster));
+        if (awaitsFinalize(cluster))
+        {
+            final AlertKind kind = AlertKind.UPGRADE_UNFINISHED;
+            alerts.add(new ClusterAlert(kind, "", false, kind.summary, kind.advice));
+        }
         alerts.addAll(StoreAlerts.of(cluster));
         alerts.addAll(StandbyAlerts.of(cluster));
         final List<RegionReading> cut = RegionReading.of(cluster).stream().filter(RegionReading::isCutOff).toList();
@@ -80,6 +87,15 @@ record ClusterAlert(String name, String target, boolean isCritical, String text,
                 " or the last lines of an engine server. This alert ends 15 minutes after the last crash.")));
         alerts.sort(Comparator.comparing((alert) -> !alert.isCritical));
         return alerts;
+    }
+
+    /** True if all masters that reply support a higher level, and none is that of a server, which judges by itself. */
+    private static boolean awaitsFinalize(final ClusterReading cluster)
+    {
+        return cluster.leader().map((leader) -> leader.number(NodeStatus.FEATURE_LEVEL)).filter((level) -> level > 0 &&
+            cluster.masters().stream().filter((master) -> !master.isDown()).allMatch((master) ->
+            master.number("feature_level_supported") > level &&
+            !master.status().has(NodeAlerts.FACT_KEY + AlertKind.UPGRADE_FACT))).isPresent();
     }
 
     private static List<ClusterAlert> of(final ClusterReading cluster, final ProcessReading process)

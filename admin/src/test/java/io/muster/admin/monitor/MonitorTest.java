@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 class MonitorTest
@@ -402,6 +404,27 @@ class MonitorTest
 
         ((ObjectNode)reading.masters().get(1).status()).put("healthy", false);
         assertEquals("No master leads", alerts(reading).get(0));
+    }
+
+    @Test
+    void shouldAskToFinalizeOnceAllMastersAreUpgradedUnlessAServerJudgesThat()
+    {
+        final ClusterReading reading = reading(0, 1, 0, "leader", "follower", "");
+        final ObjectNode leader = (ObjectNode)reading.masters().get(0).status();
+        final ObjectNode follower = (ObjectNode)reading.masters().get(1).status();
+        final Supplier<List<String>> advice = () -> ClusterAlert.of(reading).stream()
+            .filter((it) -> it.name().equals("MusterUpgradeUnfinished")).map(ClusterAlert::advice).toList();
+        leader.put("feature_level", 7).put("feature_level_supported", 8);
+        follower.put("feature_level", 7).put("feature_level_supported", 7);
+        assertEquals(List.of(), advice.get());
+
+        follower.put("feature_level_supported", 8);
+        assertLinesMatch(List.of(".* run ./muster upgrade finalize \\d+\\.\\d+\\."), advice.get());
+
+        leader.put("fact_upgrade", "soon");
+        assertEquals(List.of(), advice.get());
+        leader.put("feature_level", 8).remove("fact_upgrade");
+        assertEquals(List.of(), advice.get());
     }
 
     @Test

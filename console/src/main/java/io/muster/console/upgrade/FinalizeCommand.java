@@ -36,7 +36,7 @@ public final class FinalizeCommand implements MusterCommand
     @Mixin
     private ClusterOption options;
 
-    @Parameters(paramLabel = "VERSION", description = "the version that all processes run, such as 0.2.0")
+    @Parameters(paramLabel = "VERSION", description = "the version that all processes run, such as 0.6")
     private String version;
 
     @Option(names = "--confirm", paramLabel = "VERSION", description = "repeat the version to confirm")

@@ -1,5 +1,7 @@
 package io.muster.node.alert;
 
+import io.muster.node.BuildVersion;
+
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,6 +28,9 @@ public enum AlertKind
     PROXY_UNLISTED("MusterProxyUnlisted", false, "Players behind a proxy count as one address",
         "They share the limits of one address, so logins are refused early."),
     HOSTS_FILE("MusterHostsFile", false, "admin.hostsFile cannot be read", ""),
+    /** A server reports this kind. For separate nodes it follows from the counters of the masters. */
+    UPGRADE_UNFINISHED("MusterUpgradeUnfinished", false, "The upgrade is not finalized",
+        "Once you need no way back, make a backup and run ./muster upgrade finalize " + BuildVersion.RELEASE + "."),
 
     DISK_SLOW("MusterDiskSlow", false, "The disk is slow", "Find what else uses the disk, or replace it.", false),
     SHM_FILLS("MusterShmFills", true, "The buffers have little space left", "Free or enlarge /dev/shm.", false),
@@ -40,8 +45,6 @@ public enum AlertKind
         "Define the leaderboard, correct the game, or raise the limit.", false),
     DRAIN_STUCK("MusterDrainStuck", false, "A drain has ended, and its node is not empty",
         "Cancel the drain, or end its instances.", false),
-    UPGRADE_UNFINISHED("MusterUpgradeUnfinished", false, "An upgrade has been unfinished for a week",
-        "Run ./muster upgrade finalize once you need no way back.", false),
     LOGINS("MusterLogins", false, "The admin API refuses many tokens",
         "The audit lines of the log have the addresses.", false),
     /** The limits of nodes and tables follow from counters, and have texts of their own. */
@@ -67,6 +70,9 @@ public enum AlertKind
     GAMES_UNSAVED("MusterGamesUnsaved"),
     STANDBYS_MISSING("MusterStandbysMissing"),
     STANDBY_DIVERGED("MusterStandbyDiverged");
+
+    /** The topic of the fact about an upgrade. A server that has this fact judges the alert by itself. */
+    public static final String UPGRADE_FACT = "upgrade";
 
     /** The name of the rule and of the runbook. */
     public final String rule;

@@ -12,7 +12,6 @@ import io.muster.operations.local.ProcessKind;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,9 +24,6 @@ import java.util.stream.Stream;
 record ProcessVersions(int levelInForce, List<ProcessVersion> masters, List<ProcessVersion> nodes)
 {
     private static final int NODES_MAX = 4_096;
-    /** All builds before 0.4.0 report this version, so only their feature levels tell them apart. */
-    private static final String EARLY_VERSION = "0.1.0-SNAPSHOT";
-    private static final Map<Integer, String> EARLY_RELEASES = Map.of(4, "0.2", 5, "0.3", 6, "0.4");
 
     /**
      * The version of one process.
@@ -42,17 +38,10 @@ record ProcessVersions(int levelInForce, List<ProcessVersion> masters, List<Proc
             return version.isEmpty();
         }
 
-        /** Returns the release, such as {@code 0.4}; empty if it is not known. */
+        /** Returns the release, such as {@code 0.6}; empty if it is not known. */
         String release()
         {
-            return version.equals(EARLY_VERSION) ? EARLY_RELEASES.getOrDefault(level, "") :
-                version.replaceFirst("^(\\d+\\.\\d+).*", "$1");
-        }
-
-        /** Returns the version for a message, with the release if the version does not show it. */
-        String describe()
-        {
-            return version.equals(EARLY_VERSION) ? version + " (release " + release() + ")" : version;
+            return version.replaceFirst("^(\\d+\\.\\d+).*", "$1");
         }
     }
 

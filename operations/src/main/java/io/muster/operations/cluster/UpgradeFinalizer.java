@@ -33,7 +33,7 @@ final class UpgradeFinalizer
     /**
      * Reads the versions of all processes.
      *
-     * @param version that all processes run; {@code 0.2} stands for {@code 0.2.0}.
+     * @param version that all processes run; {@code 0.6} stands for {@code 0.6.0}.
      */
     UpgradeFinalizer(final LocalCluster cluster, final String version)
     {
@@ -70,14 +70,14 @@ final class UpgradeFinalizer
             }
             if (!isOfVersion(master))
             {
-                throw new CodedException(ErrorCode.BUILDS_DIFFER, master.name() + " runs " + master.describe() +
+                throw new CodedException(ErrorCode.BUILDS_DIFFER, master.name() + " runs " + master.version() +
                     ", not " + version);
             }
         }
         final List<ProcessVersion> old = versions.below(versions.levelMax());
         if (!old.isEmpty())
         {
-            throw notUpgraded(old.stream().map((it) -> it.name() + " runs " + it.describe())
+            throw notUpgraded(old.stream().map((it) -> it.name() + " runs " + it.version())
                 .collect(Collectors.joining(", ")));
         }
         final boolean isNeeded = versions.levelMax() > versions.levelInForce();

@@ -11,14 +11,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class ProcessVersionsTest
 {
     @Test
-    void shouldTellReleasesApartThatReportTheSameVersion()
+    void shouldNameTheReleaseOfEachProcessAndThoseThatAreLeft()
     {
-        final JsonNode page = new ProcessVersions(4,
-            List.of(new ProcessVersion("master-0", "0.4.0-SNAPSHOT", 6), new ProcessVersion("master-1", "", 0)),
-            List.of(new ProcessVersion("game-1", "0.1.0-SNAPSHOT", 4),
-                new ProcessVersion("game-2", "0.1.0-SNAPSHOT", 5), new ProcessVersion("game-3", "1.10.2", 9))).json();
+        final JsonNode page = new ProcessVersions(7,
+            List.of(new ProcessVersion("master-0", "0.6.0-SNAPSHOT", 8), new ProcessVersion("master-1", "", 0)),
+            List.of(new ProcessVersion("game-1", "0.5.2", 7), new ProcessVersion("game-2", "1.10.2", 9))).json();
 
-        assertEquals(List.of("0.4", "", "0.2", "0.3", "1.10"), page.findValuesAsText("release"));
-        assertEquals("0.1.0-SNAPSHOT", page.at("/processes/2/version").asText());
+        assertEquals(List.of("0.6", "", "0.5", "1.10"), page.findValuesAsText("release"));
+        assertEquals("To be upgraded to 0.6.0-SNAPSHOT: master-1, game-1.", page.path("next").asText());
     }
 }

@@ -2,12 +2,8 @@ package io.muster.server.alert;
 
 import io.muster.node.alert.AlertKind;
 import io.muster.node.alert.NodeAlerts;
-import io.muster.node.disk.DurableFiles;
 import io.muster.node.thread.DaemonThreads;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -30,29 +26,25 @@ public final class MetricAlerts implements AutoCloseable
         "muster_(disk_(size|free)|master_outbox_(max|limit))_bytes|muster_master_snapshot_(last_success|interval)|" +
         "muster_session_refusals_total\\{.*MASTER_UNAVAILABLE|muster_master_refusals_total\\{.*(SCORE|LEADERBOARD)|" +
         "muster_(link_commands_sent|game_ticks|game_ticks_skipped|logins_failed)_total|" +
-        "muster_(events_behind|draining|game_instances|session_users|master_operations_running|feature_level)|" +
+        "muster_(events_behind|draining|game_instances|session_users|master_operations_running)|" +
         "aeron_mapped_bytes|process_(open|max)_fds)").asPredicate();
     private static final List<String> SCORE_CODES = List.of(
         "SCORES_FULL", "SCORE_OUT_OF_RANGE", "LEADERBOARDS_FULL", "LEADERBOARD_UNKNOWN", "LEADERBOARD_CONFLICT");
     private static final int RATE_MINUTES = 5;
     private static final double SLOW_PART = 0.01;
     private static final double FULL = 0.85;
-    private static final long UPGRADE_MS_MAX = TimeUnit.DAYS.toMillis(7);
 
     private final ScheduledExecutorService thread = DaemonThreads.scheduled("metric-alerts");
     private final MetricHistory history = new MetricHistory();
     /** The number of successive checks in which the condition of an alert has held. */
     private final Map<AlertKind, Integer> checks = new EnumMap<>(AlertKind.class);
     private final NodeAlerts alerts;
-    private final Path upgradeMark;
 
     private int minutesWithoutSnapshot = -1;
 
-    /** @param upgradeMark a file whose time shows since when the upgrade can be finalized, also after a restart. */
-    public MetricAlerts(final NodeAlerts alerts, final Path upgradeMark)
+    public MetricAlerts(final NodeAlerts alerts)
     {
         this.alerts = alerts;
-        this.upgradeMark = upgradeMark;
     }
 
     /** Begins a check each minute. @param metrics returns the server's page of metrics. */
@@ -89,7 +81,6 @@ public final class MetricAlerts implements AutoCloseable
             history.increase("muster_master_refusals_total", '"' + code + '"', MetricHistory.MINUTES_MAX) > 0).toList();
         judge(AlertKind.SCORES_REFUSED, 1, !codes.isEmpty(), "In the last 15 minutes: " + String.join(", ", codes));
         judge(AlertKind.DRAIN_STUCK, 5, isDrainStuck(), "The node still has players or instances.");
-        judge(AlertKind.UPGRADE_UNFINISHED, 0, isUpgradeOverdue(), "A higher feature level is possible.");
         judge(AlertKind.LOGINS, 0, history.increase("muster_logins_failed_total", "", RATE_MINUTES) > 20,
             "More than 20 requests in 5 minutes had an invalid token.");
         final boolean lacksFiles = history.max("process_open_fds", "") > FULL * history.max("process_max_fds", "");
@@ -146,28 +137,6 @@ public final class MetricAlerts implements AutoCloseable
             history.sum("muster_draining", "kind=\"session\"") * history.sum("muster_session_users", "") > 0) &&
             Stream.of("drain", "replace", "stop", "restart", "roll")
                 .noneMatch((operation) -> history.sum("muster_master_operations_running", '"' + operation + '"') > 0);
-    }
-
-    private boolean isUpgradeOverdue()
-    {
-        try
-        {
-            final double level = history.max("muster_feature_level", "");
-            if (level >= history.max("muster_feature_level_supported", ""))
-            {
-                Files.deleteIfExists(upgradeMark);
-                return false;
-            }
-            if (Files.notExists(upgradeMark))
-            {
-                DurableFiles.write(upgradeMark, "The upgrade can be finalized since the time of this file.\n");
-            }
-            return System.currentTimeMillis() - Files.getLastModifiedTime(upgradeMark).toMillis() > UPGRADE_MS_MAX;
-        }
-        catch (final IOException diskIsFull)
-        {
-            return false;
-        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.muster.server.disk;
 
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
 import io.muster.replay.backup.BackupDamage;
 import io.muster.replay.backup.BackupFolder;
@@ -9,6 +10,10 @@ import io.muster.replay.backup.BackupManifest;
 import io.muster.replay.backup.StoreFiles;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,9 +25,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The backups in the directory of a server. The last good backup is never deleted. Any thread may use this class. */
+/**
+ * The backups in the directory of a server. The last good backup is never deleted, and neither is the one from before
+ * the last upgrade that the server has finalized. Any thread may use this class.
+ */
 public final class KeptBackups
 {
+    /** The file with the name of the held backup. It lies beside the backups, so it outlasts a restore. */
+    private static final String HELD = "before-finalize.txt";
+
     private final BackupFolder folder;
     private final Consumer<String> log;
 
@@ -53,6 +64,45 @@ public final class KeptBackups
     public long lastGoodMs()
     {
         return lastGoodMs;
+    }
+
+    /** Holds the last good backup in place of the one that was held before, and returns it. */
+    public Path holdLastGood()
+    {
+        final Path backup = lastGood().orElseThrow(() -> ErrorCode.NO_BACKUP.exception("no backup is in " + dir()));
+        try
+        {
+            DurableFiles.write(dir().resolve(HELD), backup.getFileName() + "\n");
+            return backup;
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + dir().resolve(HELD) + ": " + ex, ex);
+        }
+    }
+
+    /** Returns the held backup, unless an operator has deleted it. */
+    private List<Path> held()
+    {
+        try
+        {
+            final String name = Files.readString(dir().resolve(HELD)).strip();
+            return folder.backups().stream().filter((backup) -> backup.getFileName().toString().equals(name)).toList();
+        }
+        catch (final NoSuchFileException none)
+        {
+            return List.of();
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Returns the backups that never give way. */
+    List<Path> indispensable()
+    {
+        return Stream.concat(lastGood().stream(), held().stream()).distinct().toList();
     }
 
     /** Compares the backups with their hashes, from the newest up to the first good one, and returns that backup. */
@@ -96,11 +146,12 @@ public final class KeptBackups
         return folder.backups().size();
     }
 
-    /** Returns all backups but the last good one, oldest first; none if no backup is good. */
+    /** Returns all backups but the indispensable ones, oldest first; none if no backup is good. */
     List<Path> expendable()
     {
-        return lastGood().map((good) -> folder.backups().stream().filter((it) -> !it.equals(good)).toList())
-            .orElse(List.of());
+        final List<Path> staying = indispensable();
+        return lastGood().isEmpty() ? List.of() :
+            folder.backups().stream().filter((it) -> !staying.contains(it)).toList();
     }
 
     /**
@@ -133,6 +184,7 @@ public final class KeptBackups
     {
         final List<Path> all = folder.backups();
         final List<Path> surplus = new ArrayList<>(all.subList(0, Math.max(0, all.size() - keep)));
+        surplus.removeAll(held());
         if (sparesHistories && !surplus.isEmpty())
         {
             surplus.removeAll(lastOfEachHistory(all));

@@ -93,7 +93,7 @@ final class VolumeBudget
         final FileSizes sizes = new FileSizes();
         if (has(backups.dir()))
         {
-            backups.lastGood().ifPresent(sizes::add);
+            backups.indispensable().forEach(sizes::add);
             going.addAll(backups.partials());
             going.addAll(expendableBackups());
         }
@@ -168,7 +168,7 @@ final class VolumeBudget
 
         // Backups share files, and a shared file is freed with the newest backup that has it.
         final FileSizes sizes = new FileSizes();
-        backups.lastGood().filter(this::has).ifPresent(sizes::add);
+        backups.indispensable().stream().filter(this::has).forEach(sizes::add);
         final long[] freed = new long[going.size()];
         for (int i = going.size() - 1; i >= 0; i--)
         {

@@ -4,16 +4,10 @@ import io.muster.node.alert.AlertKind;
 import io.muster.node.alert.NodeAlerts;
 import io.muster.node.metrics.DurationHistogram;
 import io.muster.node.metrics.MetricsText;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,21 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class MetricAlertsTest
 {
     private final NodeAlerts alerts = new NodeAlerts();
-
-    private Path mark;
-    private MetricAlerts rules;
-
-    @BeforeEach
-    void open(@TempDir final Path data)
-    {
-        mark = data.resolve("upgrade-since");
-        rules = new MetricAlerts(alerts, mark);
-    }
+    private final MetricAlerts rules = new MetricAlerts(alerts);
 
     /** Each row has the alert, the check that raises it, and series. A counter rises by its number each minute. */
     @ParameterizedTest
@@ -93,21 +77,6 @@ class MetricAlertsTest
             "muster_disk_size_bytes{dir=\"data\"} 100\nmuster_disk_free_bytes{dir=\"driver\"} 19"));
 
         assertEquals(List.of(), raised());
-    }
-
-    @Test
-    void shouldCountTheWeekOfAnUpgradeAcrossRestarts() throws IOException
-    {
-        rules.check("muster_feature_level 6\nmuster_feature_level_supported 7");
-        assertEquals(List.of(), raised());
-
-        Files.setLastModifiedTime(mark, FileTime.fromMillis(0));
-        new MetricAlerts(alerts, mark).check("muster_feature_level 6\nmuster_feature_level_supported 7");
-        assertEquals(List.of(AlertKind.UPGRADE_UNFINISHED), raised());
-
-        rules.check("muster_feature_level 7");
-        assertEquals(List.of(), raised());
-        assertTrue(Files.notExists(mark));
     }
 
     private List<AlertKind> raised()

@@ -164,6 +164,26 @@ class DiskBudgetTest
     }
 
     @Test
+    void shouldKeepTheBackupFromBeforeAnUpgradeUntilTheNextOne() throws Exception
+    {
+        addBackups(1);
+        new KeptBackups(backups, log::add).holdLastGood();
+        backup(2);
+        backup(3);
+        foreignBytes = 200 * MIB;
+
+        open().makeRoomForBackup();
+        assertEquals(List.of(1, 3), backupDays());
+        backup(4);
+        kept.prune(1);
+        assertEquals(List.of(1, 4), backupDays());
+
+        kept.holdLastGood();
+        kept.prune(1);
+        assertEquals(List.of(4), backupDays());
+    }
+
+    @Test
     void shouldKeepBackupsAndEventsWithoutMakeRoom() throws Exception
     {
         given.put("server.makeRoom", "false");
