@@ -44,8 +44,13 @@ public final class Trust
      */
     public static SSLContext of(final Path file) throws IOException
     {
-        // Without its zeros, a file in UTF-16 reads like one in ASCII.
-        final Matcher pem = PEM.matcher(Files.readString(file, StandardCharsets.ISO_8859_1).replace("\0", ""));
+        final String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        // Certificates in UTF-16 would be skipped like any other text around the certificates.
+        if (text.contains("-\0-\0-\0-\0-"))
+        {
+            throw new IOException(file + " is not UTF-8; save the file as UTF-8");
+        }
+        final Matcher pem = PEM.matcher(text);
         try
         {
             final KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());

@@ -48,13 +48,16 @@ class ArchiveScriptsIT
     @Test
     void shouldReadFlagsAndSettingsAsWindowsSavesThem() throws IOException
     {
-        Files.writeString(folder.resolve("admin.jvm"), "# heap\r\n-Xmx128m\r\n", StandardCharsets.UTF_16);
-        Files.writeString(folder.resolve("admin.conf"), "admin.port = 8123\r\n", StandardCharsets.UTF_16);
+        Files.writeString(folder.resolve("admin.jvm"), "\uFEFF# heap\r\n-Xmx128m\r\n");
+        Files.writeString(folder.resolve("admin.conf"), "\uFEFFadmin.port = 8123\r\n");
 
         final String printed = PackagedProcess.printSettings(Map.of("MUSTER_CONF", folder.toString()), List.of("admin"))
             .requireSuccess();
 
         assertTrue(printed.contains("admin.port = 8123 "), printed);
+        Files.writeString(folder.resolve("admin.jvm"), "-Xmx128m\r\n", StandardCharsets.UTF_16);
+        PackagedProcess.printSettings(Map.of("MUSTER_CONF", folder.toString()), List.of("admin"))
+            .requireFailure(2, "M0102");
     }
 
     @Test

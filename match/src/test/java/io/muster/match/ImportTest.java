@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 import static io.muster.match.MatchFixture.expect;
@@ -132,12 +132,12 @@ class ImportTest
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, {, }", "UTF-16LE, {, }", "UTF-16BE, {, }", "UTF-8, '', ''"})
-    void shouldReadAQueueAsWindowsSavesItOrWithoutOuterBraces(final String charset, final String open, final String end)
+    @CsvSource({"{, }", "'', ''"})
+    void shouldReadAQueueAsWindowsSavesItOrWithoutOuterBraces(final String open, final String end)
     {
         final String text = "\uFEFF" + open + "'MatchmakingQueue':\r\n{'MinMatchSize':2,'MaxMatchSize':7}\r\n" + end;
         final QueueDefinition queue =
-            new QueueDefinition(new JsonDocument("test", text.replace('\'', '"').getBytes(Charset.forName(charset))));
+            new QueueDefinition(new JsonDocument("test", text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
         assertEquals(7, queue.rules.playersMax());
         assertEquals(open.isEmpty() ? 1 : 0, queue.notes.size());
     }

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,8 +60,7 @@ class PayloadsTest
 
     private List<RecordedTicket> read(final String text) throws IOException
     {
-        final Path file = Files.writeString(directory.resolve("tickets.json"), "\uFEFF" + text.replace('\'', '"'),
-            StandardCharsets.UTF_16LE);
+        final Path file = Files.writeString(directory.resolve("tickets.json"), "\uFEFF" + text.replace('\'', '"'));
         return TicketFile.read(file, PLAIN, HEAP_BYTES, notes, (done) -> {});
     }
 

@@ -8,6 +8,8 @@ import io.muster.server.project.JarGameNames;
 import io.muster.server.project.Project;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 import java.io.IOException;
@@ -32,6 +34,23 @@ class ProjectTest
     @TempDir
     private Path folder;
 
+    @ParameterizedTest
+    @ValueSource(strings = { "config/shop.json", "web/public/_headers" })
+    void shouldRefuseAFileThatIsNotUtf8(final String path) throws IOException
+    {
+        final Path root = folder.resolve("my-game");
+        assertEquals(0, new CommandLine(new NewCommand()).execute(root.toString(), "--bytes"));
+        Files.writeString(Files.createDirectories(root.resolve("web/public")).resolve("index.html"), "page");
+        Files.createDirectories(root.resolve("config"));
+        Files.writeString(root.resolve(path), "{}", UTF_16);
+        final Project project = Project.of(root, folder.resolve("build"), true);
+
+        final String message =
+            assertThrows(CodedException.class, () -> project.build("", project.bundle())).getMessage();
+
+        assertEquals("M1300 " + root.resolve(path) + ":1: the text is not UTF-8; save the file as UTF-8", message);
+    }
+
     @Test
     void shouldBuildTheSameVersionAgainAndNoFileFromOutsideThePage() throws IOException
     {
@@ -39,7 +58,7 @@ class ProjectTest
         assertEquals(0, new CommandLine(new NewCommand()).execute(root.toString(), "--bytes"));
         final Path page = Files.createDirectories(root.resolve("web/public"));
         Files.writeString(page.resolve("index.html"), "first");
-        Files.writeString(Files.createDirectories(root.resolve("config")).resolve("shop.JSON"), "{}\r\n", UTF_16);
+        Files.writeString(Files.createDirectories(root.resolve("config")).resolve("shop.JSON"), "\uFEFF{}\r\n");
         final Project project = Project.of(root, folder.resolve("build"), true);
 
         final long version = VersionFile.versionOf(project.build("", project.bundle()));

@@ -45,6 +45,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The SDK and the bots against two session nodes of a cluster in this process: one with a certificate, one without. */
@@ -102,9 +103,11 @@ class TlsIT
     void shouldTrustACertificateThatWindowsHasSaved() throws IOException
     {
         final Path saved = Files.writeString(dir.resolve("saved.pem"),
-            "\uFEFF" + Files.readString(certificate).replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
+            "\uFEFF" + Files.readString(certificate).replace("\n", "\r\n"));
 
         assertEquals(RefusalCode.NONE, login("127.0.0.1:" + securePort, Trust.of(saved)));
+        Files.writeString(saved, Files.readString(certificate), StandardCharsets.UTF_16);
+        assertTrue(assertThrows(IOException.class, () -> Trust.of(saved)).getMessage().endsWith("as UTF-8"));
     }
 
     @Test

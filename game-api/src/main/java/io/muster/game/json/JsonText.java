@@ -313,7 +313,7 @@ public final class JsonText
     private boolean isBlank(final int c)
     {
         return c == ' ' || c == '\n' || c == '\t' || c == '\r' ||
-            !isMessage && c > '~' && (Character.isSpaceChar(c) || c == '\u200B');
+            !isMessage && c > '~' && (Character.isSpaceChar(c) || c == '\u200B' || c == '\uFEFF');
     }
 
     private boolean endsWord(final int c)

@@ -8,10 +8,10 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.text.JsonFile;
 import io.muster.node.text.TextFile;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.nio.CharBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class JsonReader
         final Consumer<JsonValue> consumer)
     {
         final JsonReader reader = new JsonReader(new Origin(file.toString(), notes), wrappers, consumer);
-        try (Reader text = new BufferedReader(TextFile.open(file, Long.MAX_VALUE, ErrorCode.JSON_MALFORMED)))
+        try (Reader text = TextFile.open(file))
         {
             final CharBuffer start = CharBuffer.allocate(START_CHARS);
             text.mark(START_CHARS);
@@ -89,7 +89,11 @@ public final class JsonReader
         }
         catch (final IOException ex)
         {
-            throw ErrorCode.JSON_MALFORMED.exception(file + ": " + ex.getMessage());
+            throw TextFile.refusalOf(file, ex, ErrorCode.JSON_MALFORMED);
+        }
+        catch (final UncheckedIOException ex)
+        {
+            throw TextFile.refusalOf(file, ex.getCause(), ErrorCode.JSON_MALFORMED);
         }
     }
 

@@ -6,7 +6,6 @@ import io.muster.node.platform.FileModes;
 import io.muster.node.text.TextFile;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -29,17 +28,13 @@ public final class SecretFile
     /** Returns all lines without the spaces around them. */
     public static List<String> lines(final String setting, final Path file)
     {
-        final byte[] bytes = bytes(setting, file);
-        // ASCII needs no decoding, and there zero bytes around a line are padding, not the sign of a binary file.
-        final List<String> ascii = new String(bytes, StandardCharsets.ISO_8859_1).lines().map(String::trim).toList();
-        return ascii.stream().flatMapToInt(String::chars).allMatch((c) -> c >= ' ' && c <= '~') ? ascii :
-            decode(setting, file, bytes).lines().map(TextFile::strip).toList();
+        return text(setting, file).lines().map(TextFile::strip).toList();
     }
 
     /** Returns the whole text. The file is read once, since it may be a pipe. */
     public static String text(final String setting, final Path file)
     {
-        return decode(setting, file, bytes(setting, file));
+        return TextFile.decode(setting + ": " + file, bytes(setting, file), ErrorCode.CONFIG_MALFORMED);
     }
 
     /** Returns the first line with its spaces, which may belong to a password. */
@@ -69,17 +64,12 @@ public final class SecretFile
     public static boolean hasHeading(final String text)
     {
         return hasLaterText(text) &&
-            TextFile.strip(firstLineOf(text)).matches("(#|;|//|/\\*|--|<!--).*\\s.*|\\p{Punct}+");
+            TextFile.strip(firstLineOf(text)).matches("(#|;|//|/\\*|--|<!--).*\\s.*|\\p{Punct}+|\\{\\\\rtf.*");
     }
 
     private static boolean hasLaterText(final String text)
     {
         return text.lines().skip(1).anyMatch((line) -> !TextFile.strip(line).isEmpty());
-    }
-
-    private static String decode(final String setting, final Path file, final byte[] bytes)
-    {
-        return TextFile.decode(setting + ": " + file, bytes, ErrorCode.CONFIG_MALFORMED);
     }
 
     /** Returns the bytes of the file. */

@@ -7,4 +7,6 @@ package io.muster.node.settings;
  */
 record Assignment(String name, Object value, int line)
 {
+    /** {@link java.util.Properties} reports no lines. */
+    static final int NO_LINE = -1;
 }

@@ -44,8 +44,7 @@ import static io.muster.node.error.ErrorCode.SETTING_UNKNOWN;
  */
 public final class Settings
 {
-    static final String TYPOGRAPHIC_QUOTES = "\u2018\u2019\u201A\u201C\u201D\u201E\u00AB\u00BB";
-
+    private static final String TYPOGRAPHIC_QUOTES = "\u2018\u2019\u201A\u201C\u201D\u201E\u00AB\u00BB";
     private static final String MASKED = "********";
     private static final Pattern IN_QUOTES = Pattern.compile("([\"'])(.*)\\1");
     /** A duration or size in this form is shown as it was given, and any other is converted to this form. */
@@ -431,9 +430,7 @@ public final class Settings
 
     private CodedException error(final ErrorCode error, final String name, final String sentence)
     {
-        final String place = placeOf(name);
-        final String variable = place.contains("env variable") ? source.variablePlace(name) : null;
-        return new CodedException(error, (variable == null ? place : variable + ": ") + name + ": " + sentence);
+        return new CodedException(error, placeOf(name) + name + ": " + sentence);
     }
 
     private String placeOf(final String name)

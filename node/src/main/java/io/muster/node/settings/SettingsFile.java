@@ -20,6 +20,8 @@ import io.muster.node.text.JsonFile;
 import io.muster.node.text.TextFile;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.StringReader;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
@@ -30,28 +32,34 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads a settings file and the files that it includes. The extension selects JSON, Java properties or HOCON. */
 final class SettingsFile
 {
     private static final int ASSIGNMENTS_MAX = 2_000;
-    private static final int NAME_LENGTH_MAX = 256;
     private static final List<String> EXTENSIONS = List.of(".conf", ".json", ".properties");
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{\\??\\s*+([^}\\s]++)");
+    private static final String WORDS = "(?:[^\"$#/{}\\[\\]=:,\\n]|/(?!/))++";
+    /**
+     * In HOCON a comma ends a value. Where no further assignment follows it, as in {@code 30,000}, it belongs to the
+     * value, which is the second group. The other alternatives pass over quoted texts and comments.
+     */
+    private static final Pattern WITH_COMMAS = Pattern.compile(
+        "(?s)\"\"\".*?\"{3,}|\"(?:[^\"\\\\]|\\\\.)*+\"|(?:#|//)[^\\n]*+|([=:])" +
+        "(" + WORDS + "(?:,(?!\\h*+(?:[\\n#}]|//|\\z))" + WORDS + ")++)(?=[\\n#}]|//|\\z)(?!\\s*+[{=:])");
 
     private final Consumer<String> warnings;
     private final Deque<Path> including = new ArrayDeque<>();
     private final List<Path> parsedFiles = new ArrayList<>();
-    private final Map<String, String> variablePlaces = new HashMap<>();
+    private final List<SettingsDoubts> hoconFiles = new ArrayList<>();
 
     SettingsFile(final Consumer<String> warnings)
     {
@@ -66,18 +74,22 @@ final class SettingsFile
             throw ErrorCode.CONFIG_MISSING.exception(
                 "there is no readable settings file " + file.toAbsolutePath() + ": " + problemOf(file));
         }
-        return withSplitKeys(parse(file).resolve());
+        hoconFiles.clear();
+        try
+        {
+            final Config config = parse(file).resolve();
+            hoconFiles.forEach((doubts) -> doubts.checkRepeated(config));
+            return withSplitKeys(config);
+        }
+        catch (final StackOverflowError ex)
+        {
+            throw ErrorCode.CONFIG_MALFORMED.exception(file + ": groups are nested too deeply");
+        }
     }
 
     void warn(final String warning)
     {
         warnings.accept(warning);
-    }
-
-    /** Returns the file, line and environment variable from which a setting has its value, or {@code null}. */
-    String variablePlace(final String name)
-    {
-        return variablePlaces.get(name);
     }
 
     /** Returns the file that has a value. It is empty for the command line and for an environment variable. */
@@ -105,7 +117,7 @@ final class SettingsFile
 
     private Config parse(final Path file)
     {
-        final String text = TextFile.readMarkingUnknown(file, TextFile.SMALL_BYTES_MAX, ErrorCode.CONFIG_MALFORMED);
+        final String text = TextFile.read(file, TextFile.SMALL_BYTES_MAX, ErrorCode.CONFIG_MALFORMED);
         parsedFiles.add(file);
         final String name = file.toString().toLowerCase(Locale.ROOT);
         if (name.endsWith(".json"))
@@ -114,16 +126,46 @@ final class SettingsFile
         }
         if (name.endsWith(".properties"))
         {
-            return configOf(file, PropertiesText.assignments(file, text, warnings));
+            return configOf(file, propertiesOf(file, text));
         }
-        final HoconText hocon = new HoconText(file, text, warnings);
-        check(file, hocon.assignments);
+        final String quoted = WITH_COMMAS.matcher(text).replaceAll((it) -> Matcher.quoteReplacement(
+            it.group(1) == null ? it.group() : it.group(1) + ConfigUtil.quoteString(TextFile.strip(it.group(2)))));
         including.push(file.toAbsolutePath().normalize());
-        final Config config = ConfigFactory.parseString(hocon.repaired(), ConfigParseOptions.defaults()
-            .setOriginDescription(file.toString()).setIncluder(new Includer(file, hocon.includeLines)));
+        final Config config = ConfigFactory.parseString(quoted,
+            ConfigParseOptions.defaults().setOriginDescription(file.toString()).setIncluder(new Includer(file)));
         including.pop();
-        hocon.assignments.forEach((assignment) -> noteVariable(file, assignment));
+        final SettingsDoubts doubts = new SettingsDoubts(file, quoted, warnings);
+        doubts.checkHocon();
+        hoconFiles.add(doubts);
         return config;
+    }
+
+    private List<Assignment> propertiesOf(final Path file, final String text)
+    {
+        final List<Assignment> assignments = new ArrayList<>();
+        try
+        {
+            new Properties()
+            {
+                @Override
+                public Object put(final Object name, final Object value)
+                {
+                    return assignments.add(new Assignment(name.toString(), value, Assignment.NO_LINE));
+                }
+            }.load(new StringReader(text.replace('\u00A0', ' ')));
+        }
+        catch (final IOException | IllegalArgumentException ex)
+        {
+            throw ErrorCode.CONFIG_MALFORMED.exception(
+                file + ": a backslash and u need four hexadecimal digits; write a backslash twice", ex);
+        }
+        if (assignments.stream().anyMatch((it) -> it.name().matches("include|[;/].*|.*[{}\\[\\]\"].*")))
+        {
+            throw ErrorCode.CONFIG_MALFORMED.exception(file + ": each line of a .properties file is NAME = VALUE with" +
+                " the whole name, or a comment with #; for braces, quoted names and include, rename the file to .conf");
+        }
+        new SettingsDoubts(file, text, warnings).checkProperties();
+        return assignments;
     }
 
     private static List<Assignment> assignmentsOf(final JsonFile json)
@@ -163,10 +205,17 @@ final class SettingsFile
 
     private Config configOf(final Path file, final List<Assignment> assignments)
     {
-        check(file, assignments);
+        if (assignments.size() > ASSIGNMENTS_MAX)
+        {
+            throw ErrorCode.CONFIG_MALFORMED.exception(file + " has more than " + ASSIGNMENTS_MAX + " settings");
+        }
         Config config = ConfigFactory.empty();
         for (final Assignment assignment : assignments)
         {
+            if (config.hasPathOrNull(pathOf(assignment.name())))
+            {
+                new SettingsDoubts(file, "", warnings).warnOfRepeated(assignment.name());
+            }
             config = config.withValue(pathOf(assignment.name()), ConfigValueFactory.fromAnyRef(assignment.value())
                 .withOrigin(ConfigOriginFactory.newSimple(file.toString()).withLineNumber(assignment.line())));
         }
@@ -176,50 +225,6 @@ final class SettingsFile
     private static String pathOf(final String name)
     {
         return ConfigUtil.joinPath(name.split("\\.", -1));
-    }
-
-    /**
-     * Warns of each value that a later one replaces. A value with a substitution is meant to do that. A value also
-     * replaces a group of the same name, and a group replaces a value.
-     */
-    private void check(final Path file, final List<Assignment> assignments)
-    {
-        if (assignments.size() > ASSIGNMENTS_MAX)
-        {
-            throw ErrorCode.CONFIG_MALFORMED.exception(file + " has more than " + ASSIGNMENTS_MAX + " settings");
-        }
-        final List<Assignment> inForce = new ArrayList<>();
-        for (final Assignment later : assignments)
-        {
-            final String place = file + ":" + later.line() + ": ";
-            if (later.name().length() > NAME_LENGTH_MAX)
-            {
-                throw ErrorCode.CONFIG_MALFORMED.exception(
-                    place + "a name has more than " + NAME_LENGTH_MAX + " characters");
-            }
-            if (!String.valueOf(later.value()).contains("${"))
-            {
-                final List<Assignment> replaced = inForce.stream()
-                    .filter((it) -> isWithin(it.name(), later.name()) || isWithin(later.name(), it.name())).toList();
-                replaced.forEach((earlier) -> warnings.accept(ErrorCode.SETTING_REPEATED.code() + " " + place +
-                    later.name() + " is given twice; this line replaces line " + earlier.line()));
-                inForce.removeAll(replaced);
-            }
-            inForce.add(later);
-        }
-    }
-
-    private static boolean isWithin(final String name, final String group)
-    {
-        return name.startsWith(group) && (name.length() == group.length() || name.charAt(group.length()) == '.');
-    }
-
-    private void noteVariable(final Path file, final Assignment assignment)
-    {
-        VARIABLE.matcher(assignment.value().toString()).results().map((match) -> match.group(1))
-            .filter((variable) -> System.getenv(variable) != null)
-            .forEach((variable) -> variablePlaces.put(
-                assignment.name(), file + ":" + assignment.line() + " (environment variable " + variable + ")"));
     }
 
     /** For the library, {@code "node.id"} in quotes is one key with a dot, which no setting would ever read. */
@@ -242,17 +247,15 @@ final class SettingsFile
         return config;
     }
 
-    /** Reads the includes of one file. The library's own includer knows only UTF-8, and skips a file silently. */
+    /** Reads the includes of one file. The library's own includer skips a missing file, and checks no encoding. */
     private final class Includer
         implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath
     {
         private final Path parent;
-        private final Queue<Integer> lines;
 
-        Includer(final Path parent, final Queue<Integer> lines)
+        Includer(final Path parent)
         {
             this.parent = parent;
-            this.lines = lines;
         }
 
         @Override
@@ -307,18 +310,17 @@ final class SettingsFile
 
         private ConfigObject files(final ConfigIncludeContext context, final Path named)
         {
-            final String place = nextPlace();
             final List<Path> files = candidates(named);
             if (files.isEmpty())
             {
-                return skip(context, place, named + ": " + problemOf(named));
+                return skip(context, named + ": " + problemOf(named));
             }
             Config config = ConfigFactory.empty();
             for (final Path file : files)
             {
                 if (including.contains(file.toAbsolutePath().normalize()))
                 {
-                    throw ErrorCode.CONFIG_MALFORMED.exception(place + file + " includes itself");
+                    throw ErrorCode.CONFIG_MALFORMED.exception(parent + ": " + file + " includes itself");
                 }
                 config = config.withFallback(parse(file));
             }
@@ -328,30 +330,24 @@ final class SettingsFile
         private ConfigObject library(
             final ConfigIncludeContext context, final String problem, final Function<ConfigParseOptions, Config> parser)
         {
-            final String place = nextPlace();
             try
             {
                 return parser.apply(ConfigParseOptions.defaults().setAllowMissing(false)).root();
             }
             catch (final ConfigException.IO ex)
             {
-                return skip(context, place, problem);
+                return skip(context, problem);
             }
         }
 
-        private ConfigObject skip(final ConfigIncludeContext context, final String place, final String problem)
+        private ConfigObject skip(final ConfigIncludeContext context, final String problem)
         {
             if (!context.parseOptions().getAllowMissing())
             {
-                throw ErrorCode.CONFIG_MALFORMED.exception(place + "cannot include " + problem);
+                throw ErrorCode.CONFIG_MALFORMED.exception(parent + ": cannot include " + problem);
             }
-            warnings.accept(ErrorCode.INCLUDE_SKIPPED.code() + " " + place + "skipped the include " + problem);
+            warnings.accept(ErrorCode.INCLUDE_SKIPPED.code() + " " + parent + ": skipped the include " + problem);
             return ConfigFactory.empty().root();
-        }
-
-        private String nextPlace()
-        {
-            return parent + (lines.isEmpty() ? "" : ":" + lines.remove()) + ": ";
         }
     }
 }

@@ -190,6 +190,11 @@ public final class PemFile
         {
             throw problem("is longer than " + (BYTES_MAX >> 20) + " MiB", null);
         }
+        // Blocks in UTF-16 would be skipped like any other text around the blocks.
+        if (text().contains("-\0-\0-\0-\0-"))
+        {
+            throw problem("is not UTF-8; save the file as UTF-8", null);
+        }
         final List<MatchResult> blocks = BLOCK.matcher(text()).results().toList();
         for (final MatchResult block : blocks)
         {
@@ -201,10 +206,10 @@ public final class PemFile
         return blocks.stream().filter((block) -> block.group(1).matches(labels)).toList();
     }
 
-    /** Blocks are ASCII, whatever surrounds them. Without its zeros, a file in UTF-16 reads like one in ASCII. */
+    /** Blocks are ASCII, whatever surrounds them. */
     private String text()
     {
-        return new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
+        return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
     private byte[] decode(final String base64) throws GeneralSecurityException

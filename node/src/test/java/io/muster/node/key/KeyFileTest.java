@@ -66,16 +66,15 @@ class KeyFileTest
     }
 
     @Test
-    void shouldGiveTheSameSecretsHoweverTheFileWasSaved() throws IOException
+    void shouldGiveTheSameSecretsAsWindowsSavesThemInUtf8() throws IOException
     {
         final Path file = file("", "rw-------");
-        final String text = SECRET + "\u00A0\r\n" + SECRET + "\r\n\u001A";
-        for (final byte[] bytes : List.of(("\uFEFF" + text).getBytes("UTF-8"), text.getBytes("UTF-16"),
-            text.getBytes("UTF-16LE"), text.getBytes("windows-1252"), (SECRET + "\0\r\t" + SECRET).getBytes("UTF-8")))
-        {
-            final List<byte[]> secrets = KeyFile.read("test.keyFile", Files.write(file, bytes)).secrets();
-            assertEquals(List.of(SECRET, SECRET), secrets.stream().map(HexFormat.of()::formatHex).toList());
-        }
+        final String text = SECRET + "\u00A0\r\n\t" + SECRET + "\r\n";
+
+        final List<byte[]> secrets = KeyFile.read("test.keyFile", Files.writeString(file, "\uFEFF" + text)).secrets();
+
+        assertEquals(List.of(SECRET, SECRET), secrets.stream().map(HexFormat.of()::formatHex).toList());
+        assertTrue(refusalOf(Files.write(file, SECRET.getBytes("UTF-16LE"))).endsWith("save the file as UTF-8"));
     }
 
     @Test

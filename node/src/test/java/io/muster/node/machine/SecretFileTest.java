@@ -49,13 +49,11 @@ class SecretFileTest
     void shouldReadTokensAndPasswordsAsWindowsSavesThem() throws IOException
     {
         final String token = "a1".repeat(16);
-        for (final String charset : List.of("UTF-8", "UTF-16LE"))
-        {
-            final Path file = Files.write(file("rw-------"), ("\uFEFF" + token + " \r\n").getBytes(charset));
+        final Path file = Files.writeString(file("rw-------"), "\uFEFF" + token + " \r\n");
 
-            assertEquals(token, AccessToken.read("token", file).value());
-            assertEquals(token + " ", SecretFile.firstLineOf(SecretFile.text("password", file)));
-        }
+        assertEquals(token, AccessToken.read("token", file).value());
+        assertEquals(token + " ", SecretFile.firstLineOf(SecretFile.text("password", file)));
+        assertTrue(SecretFile.hasHeading("{\\rtf1\\ansi\\ansicpg1252\\cocoartf2761\n" + token + "}"));
     }
 
     @Test

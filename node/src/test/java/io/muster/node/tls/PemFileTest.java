@@ -7,9 +7,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,12 +38,23 @@ class PemFileTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "UTF-8", "UTF-16LE", "UTF-16BE" })
-    void shouldReadOnlyTheBlocksOfAFileThatWindowsHasSaved(final String charset) throws Exception
+    @ValueSource(strings = { "UTF-16", "UTF-16LE" })
+    void shouldRefuseACertificateThatWasAppendedInUtf16(final String charset) throws Exception
+    {
+        final ByteArrayOutputStream chain = new ByteArrayOutputStream();
+        chain.write(text("rsa").getBytes(StandardCharsets.UTF_8));
+        chain.write(text("ec").getBytes(charset));
+
+        assertTrue(assertThrows(GeneralSecurityException.class, pem(chain.toByteArray())::certificates).getMessage()
+            .endsWith("save the file as UTF-8"));
+    }
+
+    @Test
+    void shouldReadOnlyTheBlocksOfAFileThatWindowsHasSaved() throws Exception
     {
         final String all = "\uFEFF" + text("rsa").strip() + "\uFEFF" + text("ec") +
             "Bag Attributes\n  name: Zo\u00eb\n" + text("rsa-pkcs1").indent(4) + "-- the end";
-        final PemFile file = pem(all.replace("\n", "\r\n").getBytes(Charset.forName(charset)));
+        final PemFile file = pem(all.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8));
         final PrivateKey key = pem(text("rsa-pkcs8")).privateKey();
 
         assertEquals(List.of(certificate("rsa"), certificate("ec")), file.certificates());

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -39,6 +40,18 @@ class BundleTest
     void shouldRefuseAPathThatLeavesTheVersion(final String path)
     {
         assertTrue(refusalOf(path, "").matches("M1300 .*leaves the version"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "queues/duel.json", "areas/town.json" })
+    void shouldRefuseADefinitionInUtf16UnlessTheVersionIsStored(final String file) throws IOException
+    {
+        final Path jar = folder.resolve("version.jar");
+        ZipFiles.write(jar, Set.of("muster/" + file), (path) -> (out) -> out.write(QUEUE.getBytes("UTF-16")));
+
+        assertEquals("M1300 " + file + ":1: the text is not UTF-8; save the file as UTF-8",
+            assertThrows(CodedException.class, () -> new Bundle(jar)).getMessage());
+        assertTrue(Bundle.accepted(jar).warnings().get(0).endsWith("the stored version keeps the values that it had"));
     }
 
     @ParameterizedTest

@@ -7,7 +7,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +31,7 @@ class HostSettingsTest
     void shouldReadAFileAsWindowsSavesIt() throws IOException
     {
         final Path file = directory.resolve("host.json");
-        Files.writeString(file, VALID.replace("\n", "\r\n"), StandardCharsets.UTF_16);
+        Files.writeString(file, "\uFEFF" + VALID.replace("\n", "\r\n"));
 
         assertEquals(new HostSettings("127.0.0.1", 8079, "t", "d", "l", 2L << 20, null,
             Map.of("game-1", List.of("muster", "node")), null), HostSettings.read(file));

@@ -90,7 +90,7 @@ class HostsFileTest
     @Test
     void shouldReadCommentsAndTrailingCommas() throws IOException
     {
-        assertEquals(read(VALID), read("\uFEFF// Ada's nodes\r\n" + VALID.replace("}]}", "},],}\r\n# end\u001A")));
+        assertEquals(read(VALID), read("\uFEFF// Ada's nodes\r\n" + VALID.replace("}]}", "},],}\r\n# end")));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -168,12 +169,29 @@ final class FileReplies
         try
         {
             return new HeaderRules(
-                TextFile.readMarkingUnknown(file, ContentHashes.SMALL_BYTES_MAX, ErrorCode.VALUE_IGNORED), warn);
+                storedTextOf(TextFile.bytes(file, ContentHashes.SMALL_BYTES_MAX, ErrorCode.VALUE_IGNORED)), warn);
         }
         catch (final CodedException ex)
         {
             warn.accept(HeaderRules.FILE + " has no effect: " + ex.getMessage());
             return new HeaderRules("", warn);
+        }
+    }
+
+    /**
+     * A deployment refuses rules that are not UTF-8. But a version that release 0.5 has stored may have them in UTF-16
+     * or Windows-1252, and its page must keep its headers.
+     */
+    private static String storedTextOf(final byte[] bytes)
+    {
+        try
+        {
+            return TextFile.decode(HeaderRules.FILE, bytes, ErrorCode.VALUE_IGNORED);
+        }
+        catch (final CodedException notUtf8)
+        {
+            final boolean hasMark = Byte.toUnsignedInt(bytes[0]) >= 0xFE;
+            return new String(bytes, Charset.forName(hasMark ? "UTF-16" : "windows-1252")).replace("\0", "");
         }
     }
 

@@ -51,7 +51,7 @@ final class HeaderRules
     HeaderRules(final String text, final Consumer<String> warnings)
     {
         final List<String> problems = new ArrayList<>();
-        final String[] lines = text.split("\n");
+        final String[] lines = text.split("\r\n?|\n");
         Rule rule = null;
         for (int i = 0; i < lines.length; i++)
         {

@@ -3,6 +3,7 @@ package io.muster.server.project;
 import io.muster.game.engine.EngineFile;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.StrayFiles;
+import io.muster.node.text.TextFile;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ record ProjectFiles(Path root, Consumer<String> warnings)
     static final String PAGE = "web/public";
     static final String STRAY = "it is hidden, a backup or a file of the system";
 
+    /** The only file of a page that Muster reads itself, so it must be UTF-8. */
+    private static final String HEADERS = "_headers";
     private static final Map<String, String> MEANT = Map.of(
         "queues?(\\.json)?", "queues/", "areas?(\\.json)?", "areas/",
         "configs?(\\.json)?", "config/", "muster\\.(conf.*|json|properties)", Project.SETTINGS, "public", PAGE,
@@ -81,6 +84,10 @@ record ProjectFiles(Path root, Consumer<String> warnings)
         for (final Path file : files.values())
         {
             requireInside(file, PAGE);
+        }
+        if (files.containsKey(HEADERS))
+        {
+            TextFile.read(files.get(HEADERS), TextFile.SMALL_BYTES_MAX, ErrorCode.VERSION_INVALID);
         }
         return files;
     }

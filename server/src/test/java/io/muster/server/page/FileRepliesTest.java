@@ -19,8 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -235,6 +235,18 @@ class FileRepliesTest
 
         assertEquals("200 page", visitor.get("/", "If-None-Match", tag));
         assertNotEquals(tag, visitor.header("ETag"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "x-UTF-16LE-BOM", "UTF-16", "UTF-16LE", "windows-1252" })
+    void shouldFollowTheFileOfHeadersInTheEncodingOfAStoredVersion(final String charset) throws IOException
+    {
+        final Path page = visitor.write("index.html", "page");
+        Files.write(page.resolveSibling("_headers"), "/\r\n  X-Mode: a\r\n# Zo\u00EB\r\n".getBytes(charset));
+
+        visitor.get("/");
+
+        assertEquals("a", visitor.header("X-Mode"));
     }
 
     @Test

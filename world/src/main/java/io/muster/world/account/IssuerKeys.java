@@ -8,7 +8,6 @@ import com.nimbusds.jose.proc.JWSKeySelector;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.Resource;
-import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.SecretFile;
 import io.muster.node.text.TextFile;
@@ -22,12 +21,10 @@ import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Finds the keys of an issuer. They come from the settings alone: a token cannot name a key or its address. */
@@ -87,33 +84,15 @@ final class IssuerKeys
 
     /**
      * Returns the first line as text, and also as the bytes of the file where those differ. An issuer that reads the
-     * same file may take a byte order mark for a part of the secret, as earlier releases did. A file that begins
-     * with a comment has no key, since others could guess that line. The node still starts, for the other logins.
+     * same file may take a byte order mark for a part of the secret. A file that begins with a comment has no key,
+     * since others could guess that line. The node still starts, for the other logins.
      */
     private static List<Key> secrets(final IssuerSettings issuer, final Consumer<String> warnings)
     {
         final String setting = issuer.prefix + "secretFile";
         final Path file = Path.of(issuer.secretFile);
         final byte[] bytes = SecretFile.bytes(setting, file);
-        final String asUtf8 = new String(bytes, StandardCharsets.UTF_8);
-        final Set<String> lines = new LinkedHashSet<>();
-        if (Arrays.equals(bytes, asUtf8.getBytes(StandardCharsets.UTF_8)))
-        {
-            lines.add(asUtf8.lines().findFirst().orElse(""));
-        }
-        String text = asUtf8;
-        try
-        {
-            text = TextFile.decode(setting + ": " + file, bytes, ErrorCode.CONFIG_MALFORMED);
-            lines.add(SecretFile.firstLineOf(text));
-        }
-        catch (final CodedException notText)
-        {
-            if (lines.isEmpty())
-            {
-                throw notText;
-            }
-        }
+        final String text = TextFile.decode(setting + ": " + file, bytes, ErrorCode.CONFIG_MALFORMED);
         if (SecretFile.hasHeading(text))
         {
             warnings.accept(ErrorCode.ISSUER_KEY_UNUSABLE.code() + " " + setting + ": the first line of " + file +
@@ -121,7 +100,8 @@ final class IssuerKeys
             return List.of();
         }
         SecretFile.doubtOf(setting, file, text).ifPresent(warnings);
-        final List<Key> keys = lines.stream().map((line) -> line.getBytes(StandardCharsets.UTF_8))
+        final List<Key> keys = Stream.of(new String(bytes, StandardCharsets.UTF_8), text)
+            .map(SecretFile::firstLineOf).distinct().map((line) -> line.getBytes(StandardCharsets.UTF_8))
             .filter((secret) -> secret.length >= SECRET_BYTES_MIN)
             .<Key>map((secret) -> new SecretKeySpec(secret, "HMAC")).toList();
         if (keys.isEmpty())
