@@ -5,7 +5,6 @@ import io.muster.codecs.LinkCredentialDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RenameAccountDecoder;
-import io.muster.node.link.ClusterRules;
 import io.muster.node.playername.CheckedName;
 import io.muster.node.playername.NameRules;
 import io.muster.session.feature.CycleClock;
@@ -37,8 +36,6 @@ final class AccountGuard
     private final MutedPlayers mutes;
     private final CallForwarder calls;
 
-    private boolean isStrict;
-
     AccountGuard(
         final CycleClock clock,
         final PlayerPublisher publisher,
@@ -53,17 +50,12 @@ final class AccountGuard
         this.calls = calls;
     }
 
-    void onRules(final ClusterRules rules)
-    {
-        isStrict = rules.isStrict();
-    }
-
     /** Refuses or forwards a call that links, unlinks, renames or deletes. */
     void onCall(final Player player, final DirectBuffer buffer, final int offset, final int length)
     {
         final long callId = buffer.getLong(offset + MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
         final CheckedName name = newNameOf(buffer, offset);
-        if (isStrict && player.accountId != 0 && !isConfirmed(player))
+        if (player.accountId != 0 && !isConfirmed(player))
         {
             publisher.callRefused(player, RefusalCode.CREDENTIAL_REQUIRED, callId);
         }

@@ -76,16 +76,12 @@ final class AccountLoginHandler
         {
             world.refuse(player, message.callId());
         }
-        else if (!logins.closeIfFull(player, true))
+        else
         {
             extendDeadline(player);
             player.login.callId = message.callId();
             player.login.hasSentToken |= message.kind() == CredentialKind.TOKEN;
-            // The token of an earlier client continues the Resume that was refused on this connection.
-            if (player.schemaVersion >= LoginAccountDecoder.loginIdSinceVersion() || !player.login.hasSentToken)
-            {
-                player.login.returnsTo = Math.max(0, message.loginId());
-            }
+            player.login.returnsTo = Math.max(0, message.loginId());
             player.name = wantsNew ? ofNew : CheckedName.NONE;
             final boolean mayCreate = wantsNew && ofNew.refusal() == NONE;
             player.login.isCreationDenied = mayCreate && logins.isFull();

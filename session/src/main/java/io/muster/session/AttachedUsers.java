@@ -1,7 +1,6 @@
 package io.muster.session;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserLeftDecoder;
 import io.muster.codecs.UserMovedDecoder;
@@ -19,7 +18,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.function.Consumer;
 
-import static io.muster.codecs.RefusalCode.LOGGED_OUT;
 import static io.muster.codecs.RefusalCode.NONE;
 import static io.muster.codecs.RefusalCode.USER_MOVED;
 import static io.muster.session.player.PlayerState.LOGGED_IN;
@@ -82,7 +80,7 @@ final class AttachedUsers implements Feature
         player.clusterId = event.clusterId();
         player.keyGeneration = event.keyGeneration();
         player.login.returnsTo = LoginIds.of(event.keyGeneration()); // For the attachment after a lost link.
-        player.accountId = Math.max(0, event.accountId()); // An event below feature level 5 has the null value.
+        player.accountId = event.accountId();
         player.login.keyEpoch = Math.max(0, event.keyEpoch());
         player.isEntered = true;
         if (player.state() == LOGGING_OUT)
@@ -127,7 +125,7 @@ final class AttachedUsers implements Feature
 
         player.become(PlayerState.DELETED);
         player.isEntered = false;
-        player.deletedCode = event.code() == RefusalCode.NULL_VAL ? LOGGED_OUT : event.code(); // Null below level 5.
+        player.deletedCode = event.code();
         event.wrapText(text);
         player.closeText(text);
         return player;

@@ -54,7 +54,6 @@ import io.muster.codecs.UserUnseatedDecoder;
 import io.muster.codecs.VersionListedDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
-import io.muster.node.link.ClusterRules;
 import io.muster.session.backend.BackendListener;
 import io.muster.session.player.Player;
 import org.agrona.DirectBuffer;
@@ -126,19 +125,6 @@ final class BackendMessageDispatcher implements BackendListener
     {
         this.features = features;
         this.unknown = unknown;
-    }
-
-    @Override
-    public void onRules(final ClusterRules rules)
-    {
-        features.logins.onRules(rules);
-        features.world.onRules(rules);
-        features.friends.onRules(rules);
-        features.invitees.onRules(rules);
-        features.accountGuard.onRules(rules);
-        features.publisher.onRules(rules);
-        features.nearerNodes.onRules(rules);
-        features.region.onRules(rules);
     }
 
     @Override

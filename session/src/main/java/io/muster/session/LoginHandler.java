@@ -1,14 +1,12 @@
 package io.muster.session;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.NameCheckedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.UserRefusedDecoder;
 import io.muster.codecs.world.LoginIds;
-import io.muster.node.link.ClusterRules;
 import io.muster.node.playername.CheckedName;
 import io.muster.node.playername.NameRules;
 import io.muster.session.backend.CommandPublisher;
@@ -20,7 +18,6 @@ import io.muster.session.limit.SpareConnections;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
-import io.muster.session.region.OwnRegion;
 import io.muster.session.world.WorldNodes;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -45,9 +42,6 @@ import static io.muster.session.player.PlayerState.REATTACHING;
  */
 final class LoginHandler implements Feature
 {
-    /** The first version of the schema whose clients know the codes of accounts. */
-    private static final int ACCOUNTS_VERSION = 5;
-
     private final byte[] givenName = new byte[NameRules.GIVEN_BYTES_MAX];
 
     private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
@@ -62,7 +56,6 @@ final class LoginHandler implements Feature
     private final NameRules names;
     private final NewcomerPlaces newcomers;
     private final SpareConnections spare;
-    private boolean isMasterCounting;
 
     LoginHandler(
         final SessionSettings settings,
@@ -91,11 +84,6 @@ final class LoginHandler implements Feature
     NameRules names()
     {
         return names;
-    }
-
-    void onRules(final ClusterRules rules)
-    {
-        isMasterCounting = rules.has(Capability.KEPT_PLACES);
     }
 
     /** A connection has opened and must log in before its deadline. */
@@ -134,20 +122,16 @@ final class LoginHandler implements Feature
             publisher.refused(player, name.refusal());
             return;
         }
-        if (!closeIfFull(player, false))
+        if (!closeIfFull(player))
         {
             enterByName(player, 0, clientId, name);
         }
     }
 
-    /**
-     * Closes a connection and returns true if only players with a key may log in. An account may have a place already,
-     * for another device or for its grace time. Only the master knows that, so it decides if it enforces the limit.
-     */
-    boolean closeIfFull(final Player player, final boolean isAccount)
+    /** Closes the connection of a visitor and returns true if only players with a key may log in. */
+    private boolean closeIfFull(final Player player)
     {
-        final boolean isFull =
-            !(isAccount && isMasterCounting) && players.usersAndLogins() >= settings.gateway.limits.guestsMax;
+        final boolean isFull = players.usersAndLogins() >= settings.gateway.limits.guestsMax;
         if (isFull)
         {
             closer.close(player, CONNECTIONS_FULL);
@@ -167,7 +151,10 @@ final class LoginHandler implements Feature
         return players.usersAndLogins() >= settings.gateway.connectionsMax;
     }
 
-    /** Does the same as {@link #closeIfFull} for an account that has been authenticated. */
+    /**
+     * Closes the connection of an authenticated account and returns true if none is left for it. The account may have a
+     * place already, for another device or for its grace time. Only the master knows that, so it enforces that limit.
+     */
     boolean closeIfFullFor(final Player player, final long accountId)
     {
         if (hasNoConnectionLeft() && !players.hasAccount(accountId))
@@ -175,7 +162,7 @@ final class LoginHandler implements Feature
             closeAsFull(player);
             return true;
         }
-        return closeIfFull(player, true);
+        return false;
     }
 
     void closeAsFull(final Player player)
@@ -223,19 +210,8 @@ final class LoginHandler implements Feature
         else
         {
             packet.wrapDetail(text);
-            refuseLogin(player, knownTo(player, code), text);
+            refuseLogin(player, code, text);
         }
-    }
-
-    /** Earlier clients retry after MASTER_UNAVAILABLE, which is the right reaction unless the name is at fault. */
-    private static RefusalCode knownTo(final Player player, final RefusalCode code)
-    {
-        return switch (code)
-        {
-            case CALL_DECLINED -> player.schemaVersion > ACCOUNTS_VERSION ? code : RefusalCode.NAME_RESERVED;
-            case NAME_TAKEN, NAME_RESERVED -> code;
-            default -> player.schemaVersion >= ACCOUNTS_VERSION ? code : MASTER_UNAVAILABLE;
-        };
     }
 
     void on(final Player player, final ResumeDecoder message)
@@ -266,9 +242,7 @@ final class LoginHandler implements Feature
         player.authenticatedUserId = keys.userId();
         player.clusterId = keys.clusterId();
         player.keyGeneration = keys.generation();
-        // An earlier client does not say that it returns, but after a restart it knows no event.
-        final boolean isReturn = player.schemaVersion < ResumeDecoder.isReturnSinceVersion() ?
-            message.eventSeq() > 0 : message.isReturnRaw() == BooleanType.TRUE.value();
+        final boolean isReturn = message.isReturnRaw() == BooleanType.TRUE.value();
         player.login.returnsTo = isReturn ? LoginIds.of(keys.generation()) : 0;
         player.eventSeq = message.eventSeq();
         player.ack.reset(message.eventSeq());
@@ -286,7 +260,7 @@ final class LoginHandler implements Feature
         event.wrapText(text);
         if (event.code() == RefusalCode.REGION_CUT)
         {
-            closer.close(player, OwnRegion.codeFor(player));
+            closer.close(player, RefusalCode.REGION_CUT);
             return;
         }
         if (player.state() == LOGGING_IN)
@@ -338,7 +312,7 @@ final class LoginHandler implements Feature
     @Override
     public void sweep(final long nowNs)
     {
-        spare.open(isMasterCounting && !world.isEmpty() && players.users() >= settings.gateway.connectionsMax);
+        spare.open(!world.isEmpty() && players.users() >= settings.gateway.connectionsMax);
     }
 
     /** Closes connections whose deadline has passed, and sends UserEnter for logins that have not been sent yet. */

@@ -15,9 +15,6 @@ import java.util.function.Consumer;
  */
 final class LogoutHandler
 {
-    /** The first version of the schema in which only Logout logs out. */
-    private static final int EXPLICIT_LOGOUT_VERSION = 5;
-
     private final PlayerPublisher publisher;
     private final CommandPublisher commands;
     private final ConnectionCloser closer;
@@ -50,21 +47,6 @@ final class LogoutHandler
         onLeaving.accept(player);
         player.become(PlayerState.LOGGING_OUT);
         proceed(player, message.inputSeq());
-    }
-
-    /**
-     * A WebSocket is closed with status 1000. Clients before version 5 log out in this way. Later clients keep their
-     * user, because most WebSocket libraries send this status by default.
-     */
-    void onClosedNormally(final Player player)
-    {
-        if (player.state().isLoggedIn() && player.schemaVersion < EXPLICIT_LOGOUT_VERSION)
-        {
-            onLeaving.accept(player);
-            player.become(PlayerState.LOGGING_OUT);
-            leave(player);
-        }
-        closer.onConnectionLost(player);
     }
 
     /** Takes the next step for a player that is logging out or deleted, unless it must wait at the barrier. */

@@ -32,7 +32,6 @@ import io.muster.codecs.WatchRoomsDecoder;
 import io.muster.session.frame.FrameKind;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerState;
-import io.muster.session.region.OwnRegion;
 import io.muster.session.ring.InboundListener;
 import org.agrona.DirectBuffer;
 
@@ -85,16 +84,6 @@ final class PlayerMessageDispatcher implements InboundListener
     public void onClosed(final long connectionId)
     {
         features.logins.onConnectionLost(connectionId);
-    }
-
-    @Override
-    public void onLoggedOut(final long connectionId)
-    {
-        final Player player = features.players.byConnection(connectionId);
-        if (player != null)
-        {
-            features.logouts.onClosedNormally(player);
-        }
     }
 
     @Override
@@ -165,18 +154,17 @@ final class PlayerMessageDispatcher implements InboundListener
         }
     }
 
-    /** Returns true for a login or a call. An earlier client would give up its call after an unknown code. */
+    /** Returns true for a login or a call. */
     private boolean refuseWhileCut(final Player player, final DirectBuffer buffer, final int offset)
     {
         final int templateId = header.templateId();
         if (player.state() == PlayerState.CONNECTED && (templateId == LoginDecoder.TEMPLATE_ID ||
             templateId == LoginAccountDecoder.TEMPLATE_ID || templateId == ResumeDecoder.TEMPLATE_ID))
         {
-            features.closer.close(player, OwnRegion.codeFor(player));
+            features.closer.close(player, RefusalCode.REGION_CUT);
             return true;
         }
-        final boolean isRefused = FrameKind.of(templateId) == FrameKind.CALL && player.state().isLoggedIn() &&
-            OwnRegion.codeFor(player) == RefusalCode.REGION_CUT;
+        final boolean isRefused = FrameKind.of(templateId) == FrameKind.CALL && player.state().isLoggedIn();
         if (isRefused)
         {
             features.publisher.callRefused(player, RefusalCode.REGION_CUT,

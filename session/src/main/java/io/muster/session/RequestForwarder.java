@@ -43,7 +43,6 @@ import java.nio.ByteOrder;
  */
 final class RequestForwarder implements Feature
 {
-    private static final int OVERLOADED_VERSION = 6;
     private static final int CODE_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH + RefusedEncoder.codeEncodingOffset();
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -98,8 +97,7 @@ final class RequestForwarder implements Feature
         }
         final int templateId = FrameSchema.templateId(buffer, offset);
         final boolean isNew = requestSeq > player.appliedRequestSeq && !isPending(player, requestSeq);
-        if (isNew && region.isCut() && templateId != LeaveDecoder.TEMPLATE_ID &&
-            OwnRegion.codeFor(player) == RefusalCode.REGION_CUT)
+        if (isNew && region.isCut() && templateId != LeaveDecoder.TEMPLATE_ID)
         {
             publisher.requestRefused(player, RefusalCode.REGION_CUT, requestSeq);
             return;
@@ -230,9 +228,7 @@ final class RequestForwarder implements Feature
                 wrongCodes.forgive(player.network);
             }
             pending.removeAnswered(player, requestSeq);
-            publisher.requestRefused(player,
-                player.schemaVersion < OVERLOADED_VERSION ? RefusalCode.GAME_NODES_FULL : RefusalCode.OVERLOADED,
-                requestSeq);
+            publisher.requestRefused(player, RefusalCode.OVERLOADED, requestSeq);
         }
         return false;
     }

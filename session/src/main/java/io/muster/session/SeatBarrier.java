@@ -22,9 +22,6 @@ import java.util.function.Consumer;
  */
 final class SeatBarrier implements Feature
 {
-    /** The first version of the schema whose game nodes reply to FlushSeat. */
-    static final int SINCE_VERSION = 5;
-
     /** Longer than a game node waits for a missing input. */
     private static final long WAIT_MAX_NS = TimeUnit.SECONDS.toNanos(3);
 
@@ -58,7 +55,7 @@ final class SeatBarrier implements Feature
     boolean tryPass(final Player player, final long inputSeq)
     {
         final Seat seat = player.seat;
-        if (!seat.isTaken() || seat.isFlushUnknown)
+        if (!seat.isTaken())
         {
             return true;
         }
@@ -75,7 +72,7 @@ final class SeatBarrier implements Feature
         return seat.flush == Seat.Flush.DONE;
     }
 
-    /** Ends the wait, if there is one: the game node has replied, cannot reply, or the seat is gone. */
+    /** Ends the wait, if there is one: the game node has replied, or the seat is gone. */
     void open(final Player player)
     {
         if (player.seat.flush == Seat.Flush.PENDING)

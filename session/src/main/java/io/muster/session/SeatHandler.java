@@ -32,9 +32,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SeatHandler implements Feature
 {
-    /** A client that moves to a nearer node sends its inputs on both connections. Those before Welcome are dropped. */
-    private static final int COPIES_SINCE_VERSION = 6;
-
     private final UnsafeBuffer payloads = new UnsafeBuffer(0, 0);
     private final NanoClock clock;
     private final Players players;
@@ -81,7 +78,7 @@ final class SeatHandler implements Feature
         if (checkSeat(player, message.instanceId()))
         {
             player.seat.ackedOutputSeq = Math.max(player.seat.ackedOutputSeq, message.outputSeq());
-            play.seatAck(player, message, publisher.checksTypes());
+            play.seatAck(player, message);
         }
     }
 
@@ -145,17 +142,11 @@ final class SeatHandler implements Feature
     void on(final SeatAttachedDecoder packet)
     {
         final Player player = playerWithSeat(packet.userId(), packet.instanceId(), packet.eventSeq());
-        if (player != null && (packet.attachment() >= player.seat.attachment ||
-            packet.attachment() == SeatAttachedDecoder.attachmentNullValue()))
+        if (player != null && packet.attachment() >= player.seat.attachment)
         {
             player.seat.isAttached = true;
             player.seat.frontNodeId = packet.frontNodeId();
             publisher.attached(player, packet);
-            player.seat.isFlushUnknown = packet.actingVersion() < SeatBarrier.SINCE_VERSION;
-            if (player.seat.isFlushUnknown)
-            {
-                barrier.open(player);
-            }
         }
     }
 
@@ -288,7 +279,8 @@ final class SeatHandler implements Feature
 
     private boolean checkSeat(final Player player, final long instanceId)
     {
-        if (player.state() == PlayerState.LOGGING_IN && player.schemaVersion >= COPIES_SINCE_VERSION)
+        // A client that moves to a nearer node sends its inputs on both connections. Those before Welcome are dropped.
+        if (player.state() == PlayerState.LOGGING_IN)
         {
             return false;
         }
@@ -307,14 +299,11 @@ final class SeatHandler implements Feature
     /**
      * Returns null if the user is not connected here, or if a packet is not meant for its present seat. A player may
      * have had an earlier seat in the same instance, whose outputs were numbered from 1 too.
-     *
-     * @param eventSeq of the packet; game nodes of an earlier schema version send none.
      */
     private Player playerWithSeat(final long userId, final long instanceId, final long eventSeq)
     {
         final Player player = players.byUser(userId);
-        if (player == null || player.seat.instanceId != instanceId ||
-            eventSeq < player.seat.eventSeq && eventSeq != SeatOutputDecoder.eventSeqNullValue())
+        if (player == null || player.seat.instanceId != instanceId || eventSeq < player.seat.eventSeq)
         {
             counters.packetsStray.increment();
             return null;
@@ -331,7 +320,6 @@ final class SeatHandler implements Feature
             seat.instanceId = instanceId;
             seat.ackedOutputSeq = 0;
             seat.inputSeq = 0;
-            seat.isFlushUnknown = false;
         }
         seat.flush = Seat.Flush.NONE; // A Leave that still waits sends FlushSeat for the new attachment.
         seat.moveTo(gameNodeId);

@@ -4,7 +4,6 @@ import io.muster.codecs.AccountAcceptedDecoder;
 import io.muster.codecs.AuthenticateDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedDecoder;
-import io.muster.codecs.Capability;
 import io.muster.codecs.CheckNameDecoder;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.DeleteAccountEncoder;
@@ -12,19 +11,13 @@ import io.muster.codecs.LoginAccountEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PlayerCallDecoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.ResumeEncoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.WelcomeDecoder;
-import io.muster.node.link.ClusterRules;
 import io.muster.session.ring.ConnectionIds;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -74,9 +67,8 @@ class AccountLoginHandlerTest
     }
 
     @Test
-    void shouldLetAStrictDeletionPassOnlyShortlyAfterACredential()
+    void shouldLetADeletionPassOnlyShortlyAfterACredential()
     {
-        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.STRICT_RULES.level(), true)));
         world.slots(41);
         world.logIn(player, 500);
         player.sendMessage(deleteAccount());
@@ -91,7 +83,6 @@ class AccountLoginHandlerTest
     @Test
     void shouldNotTakeTheReplyToATokenForThatToAPassword()
     {
-        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.STRICT_RULES.level(), true)));
         world.slots(41);
         final byte[] token = loginAccount(1, 0, "", "");
         token[MessageHeaderEncoder.ENCODED_LENGTH + LoginAccountEncoder.kindEncodingOffset()] =
@@ -103,24 +94,6 @@ class AccountLoginHandlerTest
         player.sendMessage(deleteAccount());
 
         world.expectCallRefused(player, 2, RefusalCode.CREDENTIAL_REQUIRED);
-    }
-
-    @ParameterizedTest
-    @CsvSource({ "0, FALSE", "3, TRUE" })
-    void shouldRecognizeTheReturnOfAnEarlierClientByItsEvents(final long eventSeq, final BooleanType isReturn)
-    {
-        world.slots(41);
-        final WelcomeDecoder welcome = world.logIn(player, 500).welcome();
-        final byte[] key = new byte[welcome.keyLength()];
-        welcome.getKey(key, 0, key.length);
-        final ByteBuffer resume = ByteBuffer.allocate(18 + key.length).order(ByteOrder.LITTLE_ENDIAN);
-        new MessageHeaderEncoder().wrap(new UnsafeBuffer(resume), 0).blockLength(Long.BYTES)
-            .templateId(ResumeEncoder.TEMPLATE_ID).schemaId(ResumeEncoder.SCHEMA_ID).version(5);
-        resume.position(MessageHeaderEncoder.ENCODED_LENGTH).putLong(eventSeq).putShort((short)key.length).put(key);
-
-        fixture.connect().sendMessage(resume.array());
-
-        assertEquals(isReturn, fixture.awaitUserEnter().isReturn());
     }
 
     private static byte[] deleteAccount()
@@ -294,22 +267,6 @@ class AccountLoginHandlerTest
         fixture.advance(20);
 
         assertEquals(0, fixture.awaitUserEnter().accountId());
-    }
-
-    @Test
-    void shouldGiveAnEarlierClientACodeThatItKnows()
-    {
-        world.slots(41);
-        final byte[] login = PlayerFrameEncoder.login(5, "Ada");
-        player.sendMessage(login);
-        world.nameChecked(world.awaitCheckName(), RefusalCode.ACCOUNTS_AWAY);
-        fixture.expectRefused(player, RefusalCode.ACCOUNTS_AWAY);
-
-        new MessageHeaderEncoder().wrap(new UnsafeBuffer(login), 0).version(4);
-        player.sendMessage(login);
-        world.nameChecked(world.awaitCheckName(), RefusalCode.ACCOUNTS_AWAY);
-
-        fixture.expectRefused(player, RefusalCode.MASTER_UNAVAILABLE);
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Players of version 5 get the exact cause; earlier players get a code that they know, with the exact sentence. */
+/** Players get the exact cause, with the text of an operator. */
 class CausesTest
 {
     private final SessionFixture fixture = new SessionFixture();
@@ -26,31 +26,27 @@ class CausesTest
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "5, KICKED, Gr\u00fc\u00dfe, Gr\u00fc\u00dfe", "4, LOGGED_OUT, cheating, cheating",
-        "4, LOGGED_OUT, '', An operator has removed the player" })
-    void shouldCloseWithTheTextOfAKick(
-        final int version, final RefusalCode code, final String text, final String sentence)
+    @CsvSource({ "Gr\u00fc\u00dfe, Gr\u00fc\u00dfe", "'', An operator has removed the player" })
+    void shouldCloseWithTheTextOfAKick(final String text, final String sentence)
     {
         final RawPlayer player = fixture.connect();
 
-        fixture.master.left(logIn(player, version), 500, RefusalCode.KICKED, text);
+        fixture.master.left(logIn(player), 500, RefusalCode.KICKED, text);
 
         final ClosingDecoder closing = fixture.expectMessage(player, ClosingDecoder.TEMPLATE_ID).closing();
-        assertEquals(code, closing.code());
+        assertEquals(RefusalCode.KICKED, closing.code());
         assertTrue(closing.sentence().startsWith(sentence));
     }
 
-    @ParameterizedTest
-    @CsvSource({ "5, KICKED", "4, LOGGED_OUT" })
-    void shouldRefuseAReturningPlayerWithTheTextOfItsKick(final int version, final RefusalCode code)
+    @Test
+    void shouldRefuseAReturningPlayerWithTheTextOfItsKick()
     {
-        final RawPlayer player = fixture.connect().sendMessage(login(version));
+        final RawPlayer player = fixture.connect().sendMessage(PlayerFrameEncoder.login(1, "ada"));
 
         fixture.master.refusedUser(fixture.awaitUserEnter().connectionId(), RefusalCode.KICKED, "x".repeat(160));
 
         final RefusedDecoder refused = fixture.expectMessage(player, RefusedDecoder.TEMPLATE_ID).refused();
-        assertEquals(code, refused.code());
+        assertEquals(RefusalCode.KICKED, refused.code());
         assertEquals("x".repeat(160), refused.sentence());
     }
 
@@ -66,44 +62,27 @@ class CausesTest
         assertEquals("cheating", fixture.expectMessage(player, ClosingDecoder.TEMPLATE_ID).closing().sentence());
     }
 
-    @ParameterizedTest
-    @CsvSource({ "5, GAME_FAILED, INSTANCE_LOCKED", "4, INSTANCE_ENDED, SEAT_DECLINED" })
-    void shouldForwardTheCausesThatThePlayerKnows(final int version, final SeatReason reason, final RefusalCode code)
+    @Test
+    void shouldForwardTheCausesOfTheMaster()
     {
         final RawPlayer player = fixture.connect();
-        logIn(player, version);
+        logIn(player);
 
         fixture.master.unseated(500, 0, 1, 70, SeatReason.GAME_FAILED);
         fixture.master.requestRefused(500, 1, 2, RefusalCode.INSTANCE_LOCKED);
 
-        assertEquals(reason, fixture.expectMessage(player, SeatClosedDecoder.TEMPLATE_ID).seatClosed().reason());
-        assertEquals(code, fixture.expectMessage(player, RefusedDecoder.TEMPLATE_ID).refused().code());
+        assertEquals(SeatReason.GAME_FAILED,
+            fixture.expectMessage(player, SeatClosedDecoder.TEMPLATE_ID).seatClosed().reason());
+        assertEquals(RefusalCode.INSTANCE_LOCKED,
+            fixture.expectMessage(player, RefusedDecoder.TEMPLATE_ID).refused().code());
     }
 
-    @Test
-    void shouldKeepAnInvitationFromAPlayerThatWouldDisconnectOnIt()
+    private long logIn(final RawPlayer player)
     {
-        final RawPlayer player = fixture.connect();
-        logIn(player, 4);
-
-        fixture.master.invitationsChanged(500, 1);
-        fixture.master.requestRefused(500, 1, 2, RefusalCode.NOT_SEATED);
-
-        assertEquals(2, fixture.expectMessage(player, RefusedDecoder.TEMPLATE_ID).refused().eventSeq());
-    }
-
-    private long logIn(final RawPlayer player, final int version)
-    {
-        player.sendMessage(login(version));
+        player.sendMessage(PlayerFrameEncoder.login(1, "ada"));
         final long connectionId = fixture.awaitUserEnter().connectionId();
         fixture.master.entered(connectionId, 500, 0, 0);
         fixture.expectMessage(player, WelcomeDecoder.TEMPLATE_ID);
         return connectionId;
-    }
-
-    private static byte[] login(final int version)
-    {
-        final byte[] login = PlayerFrameEncoder.login(1, "ada");
-        return version == 4 ? PlayerFrameEncoder.ofVersion4(login) : login;
     }
 }

@@ -2,13 +2,11 @@ package io.muster.session;
 
 import io.muster.codecs.AuthenticateDecoder;
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.LoginAccountEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnterDecoder;
-import io.muster.node.link.ClusterRules;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -76,7 +74,6 @@ class NewcomerPlacesTest
         try (SessionFixture full = new SessionFixture(
             "session.connectionsMax", "4", "session.addressConnectionsMax", "4", "session.keyConnections", "3"))
         {
-            full.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.KEPT_PLACES.level(), false)));
             full.connect().sendMessage(PlayerFrameEncoder.login(7, "bob"));
             full.awaitUserEnter();
             final ScriptedWorld world = new ScriptedWorld(full);
@@ -95,7 +92,6 @@ class NewcomerPlacesTest
         try (SessionFixture full = new SessionFixture(
             "session.connectionsMax", "4", "session.addressConnectionsMax", "4", "session.keyConnections", "3"))
         {
-            full.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.KEPT_PLACES.level(), false)));
             full.loggedIn(500);
             final ScriptedWorld world = new ScriptedWorld(full);
             world.slots(41);
@@ -121,7 +117,6 @@ class NewcomerPlacesTest
         try (SessionFixture full = new SessionFixture("session.connectionsMax", "2", "session.keyConnections", "0",
             "session.addressConnectionsMax", "2"))
         {
-            full.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.KEPT_PLACES.level(), false)));
             full.loggedIn(500);
             final ScriptedWorld world = new ScriptedWorld(full);
             world.slots(41);

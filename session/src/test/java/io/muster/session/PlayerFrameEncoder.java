@@ -17,14 +17,12 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.LoginEncoder;
 import io.muster.codecs.LogoutEncoder;
-import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputAckEncoder;
 import io.muster.codecs.PlayerHeartbeatEncoder;
 import io.muster.codecs.ResumeEncoder;
 import io.muster.codecs.UnwatchRoomsEncoder;
 import io.muster.codecs.WatchRoomsEncoder;
-import io.muster.codecs.frame.MusterFrames;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
@@ -152,16 +150,6 @@ public final class PlayerFrameEncoder
             new UnwatchRoomsEncoder().wrapAndApplyHeader(buffer, 0, HEADER).queryId(queryId).encodedLength());
     }
 
-    /** Returns a message as a client of version 4 sends it. Only fixed fields may be of a later version. */
-    public static byte[] ofVersion4(final byte[] message)
-    {
-        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(message), 0);
-        final int blockLength = MusterFrames.FRAMES.blockLength(header.templateId(), 4);
-        final byte[] earlier = earlier(message, 4, header.blockLength() - blockLength);
-        new MessageHeaderEncoder().wrap(new UnsafeBuffer(earlier), 0).blockLength(blockLength);
-        return earlier;
-    }
-
     public static byte[] find(final long queryId, final String gameType, final int instancesMax)
     {
         final UnsafeBuffer buffer = buffer();
@@ -188,25 +176,6 @@ public final class PlayerFrameEncoder
         buffer.putShort(count, (short)names.length, ByteOrder.LITTLE_ENDIAN);
         return bytes(buffer, encoder.encodedLength() +
             (names.length - encoded) * FindEncoder.ConditionsEncoder.sbeBlockLength());
-    }
-
-    /** Returns a Find of version 0, which has no conditions. */
-    public static byte[] findOfVersion0(final long queryId, final String gameType)
-    {
-        return earlier(find(queryId, gameType, 20), 0, FindEncoder.ConditionsEncoder.HEADER_SIZE);
-    }
-
-    /** Returns a Join of version 1, which has no joinData. */
-    public static byte[] joinOfVersion1(final long requestSeq, final long instanceId)
-    {
-        return earlier(join(requestSeq, instanceId), 1, JoinEncoder.joinDataHeaderLength());
-    }
-
-    private static byte[] earlier(final byte[] message, final int version, final int missingBytes)
-    {
-        final byte[] earlier = Arrays.copyOf(message, message.length - missingBytes);
-        new MessageHeaderEncoder().wrap(new UnsafeBuffer(earlier), 0).version(version);
-        return earlier;
     }
 
     public static byte[] describeUser(final long queryId)

@@ -87,15 +87,6 @@ class PlayerQueryHandlerTest
     }
 
     @Test
-    void shouldAcceptASearchWithoutConditionsOfVersion0()
-    {
-        final RawPlayer player = fixture.loggedIn(500).sendMessage(PlayerFrameEncoder.findOfVersion0(11, "arena"));
-        fixture.master.instancesFound(nextFind().queryId(), 4_096, 70);
-
-        assertEquals(11, fixture.expectMessage(player, FoundDecoder.TEMPLATE_ID).found().queryId());
-    }
-
-    @Test
     void shouldDescribeThePlayersOwnUser()
     {
         final RawPlayer player = fixture.loggedIn(500).sendMessage(PlayerFrameEncoder.describeUser(11));

@@ -109,15 +109,6 @@ class RequestForwarderTest
     }
 
     @Test
-    void shouldForwardARequestOfAnOlderClientUnchanged()
-    {
-        final byte[] join = PlayerFrameEncoder.joinOfVersion1(3, 70);
-        fixture.loggedIn(500).sendMessage(join);
-
-        assertArrayEquals(join, messageOf(request()));
-    }
-
-    @Test
     void shouldForwardMessagesThatAreNoReply()
     {
         final RawPlayer player = fixture.seated(500, 70);

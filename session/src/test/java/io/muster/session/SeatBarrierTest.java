@@ -2,15 +2,12 @@ package io.muster.session;
 
 import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.SeatAttachedEncoder;
 import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.UserRequestDecoder;
-import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -43,10 +40,10 @@ class SeatBarrierTest
     }
 
     @Test
-    void shouldNameTheLastForwardedInputForAnEarlierClient()
+    void shouldNameTheLastForwardedInputForAClientThatNamesNone()
     {
         fixture.seated(500, 70).sendMessage(PlayerFrameEncoder.input(70, 6, 0, 4))
-            .sendMessage(PlayerFrameEncoder.ofVersion4(PlayerFrameEncoder.leave(1, 70)));
+            .sendMessage(PlayerFrameEncoder.leave(1, 70));
 
         assertEquals(6, fixture.awaitFlushSeat().inputSeq());
     }
@@ -63,28 +60,6 @@ class SeatBarrierTest
         fixture.advance(100);
         assertEquals(1, request().requestSeq());
         assertEquals(1, fixture.count("flushes_timed_out_total"));
-    }
-
-    @Test
-    void shouldNotWaitForAGameNodeOfAnEarlierVersion()
-    {
-        final RawPlayer player = fixture.loggedIn(500);
-        fixture.master.seated(500, 0, 1, 70);
-        fixture.expectMessage(player, SeatGrantedDecoder.TEMPLATE_ID);
-        player.sendMessage(PlayerFrameEncoder.leave(1, 70));
-        fixture.awaitFlushSeat();
-
-        final ExpandableArrayBuffer packet = new ExpandableArrayBuffer();
-        final MessageHeaderEncoder header = new MessageHeaderEncoder();
-        new SeatAttachedEncoder().wrapAndApplyHeader(packet, 0, header).instanceId(70).userId(500).eventSeq(1);
-        final int blockLength = SeatAttachedEncoder.ackedOutputSeqEncodingOffset();
-        header.version(4).blockLength(blockLength);
-        fixture.backend.enqueuePacket(packet, blockLength);
-
-        assertEquals(1, request().requestSeq());
-        final AttachedDecoder attached = fixture.expectMessage(player, AttachedDecoder.TEMPLATE_ID).attached();
-        assertEquals(AttachedDecoder.ackedOutputSeqNullValue(), attached.ackedOutputSeq());
-        assertEquals(0, attached.code());
     }
 
     @Test

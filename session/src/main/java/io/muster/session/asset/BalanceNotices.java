@@ -20,8 +20,6 @@ import java.util.concurrent.TimeUnit;
  */
 public final class BalanceNotices implements Feature
 {
-    private static final int SINCE_VERSION = 6;
-
     /** Each notice causes a read of the store. So after a loss the notices follow at this mean interval. */
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -49,7 +47,7 @@ public final class BalanceNotices implements Feature
     /** Notes a call, which this node does not decode. It may be ReadBalances. */
     public void onCall(final Player player)
     {
-        readers.set(player.slot(), player.accountId != 0 && player.schemaVersion >= SINCE_VERSION);
+        readers.set(player.slot(), player.accountId != 0);
     }
 
     public void on(final BalancesReportedDecoder event)

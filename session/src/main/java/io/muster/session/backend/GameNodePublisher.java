@@ -101,15 +101,15 @@ public final class GameNodePublisher
         offer(player, seatInput.encodedLength());
     }
 
-    /** Forwards an acknowledgement of outputs and states. @param hasTick false to leave out the tick. */
-    public void seatAck(final Player player, final OutputAckDecoder ack, final boolean hasTick)
+    /** Forwards an acknowledgement of outputs and states. */
+    public void seatAck(final Player player, final OutputAckDecoder ack)
     {
         seatAck.wrapAndApplyHeader(buffer, 0, header)
             .instanceId(player.seat.instanceId)
             .userId(player.userId())
             .attachment(player.seat.attachment)
             .outputSeq(ack.outputSeq())
-            .ackedTick(hasTick ? Math.max(0, ack.ackedTick()) : 0)
+            .ackedTick(Math.max(0, ack.ackedTick()))
             .ackedStateSeq(ack.ackedStateSeq())
             .eventSeq(eventSeq(player, ack.eventSeq()));
         offer(player, seatAck.encodedLength());

@@ -54,12 +54,10 @@ public final class NodeListUpdates implements Feature
         staleSlots.clear(player.slot());
     }
 
-    /** Clients without moves expect a list only as a reply. */
     @Override
     public void sweep(final Player player, final long nowNs)
     {
-        if (listsLeft > 0 && staleSlots.get(player.slot()) && player.state().isLoggedIn() &&
-            player.schemaVersion >= PlayerMover.FIRST_VERSION_WITH_MOVES)
+        if (listsLeft > 0 && staleSlots.get(player.slot()) && player.state().isLoggedIn())
         {
             listsLeft--;
             staleSlots.clear(player.slot());

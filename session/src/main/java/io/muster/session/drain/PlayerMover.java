@@ -11,8 +11,6 @@ import java.util.function.Consumer;
 /** Sends players to other session nodes, to each of them at most as many as it can take. */
 public final class PlayerMover
 {
-    static final int FIRST_VERSION_WITH_MOVES = 4;
-
     private static final int TARGETS_MAX = 64;
 
     private final PlayerPublisher publisher;
@@ -64,7 +62,7 @@ public final class PlayerMover
             return;
         }
         final int target = emptiest();
-        if (target >= 0 && player.schemaVersion >= FIRST_VERSION_WITH_MOVES)
+        if (target >= 0)
         {
             rooms[target]--;
             publisher.sessionNodes(player, sessionNodes);

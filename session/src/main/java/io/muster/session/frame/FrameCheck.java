@@ -34,6 +34,8 @@ public final class FrameCheck
     /** Maximum number of instances in the result of a search. */
     public static final int FIND_INSTANCES_MAX = 100;
 
+    /** The schema of release 0.5. */
+    private static final int VERSION_MIN = 7;
     private static final Flow RECEIVED = Flow.of("player>session,master,replica,world");
     /** Compared by name, since only the master decodes these messages. */
     private static final Set<String> CREATES = Set.of("Create", "CreateRoom");
@@ -51,6 +53,19 @@ public final class FrameCheck
     private FrameKind kind;
     private int templateId;
     private long number;
+
+    /** True if a frame has a header of Muster's schema, in a version that is not served any more. */
+    public static boolean isOutdated(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return length >= MessageHeaderDecoder.ENCODED_LENGTH &&
+            fieldOf(buffer, offset + MessageHeaderDecoder.schemaIdEncodingOffset()) == MessageHeaderDecoder.SCHEMA_ID &&
+            fieldOf(buffer, offset + MessageHeaderDecoder.versionEncodingOffset()) < VERSION_MIN;
+    }
+
+    private static int fieldOf(final DirectBuffer buffer, final int index)
+    {
+        return Short.toUnsignedInt(buffer.getShort(index, ByteOrder.LITTLE_ENDIAN));
+    }
 
     /**
      * Checks a frame of a player.

@@ -2,7 +2,6 @@ package io.muster.session.friend;
 
 import io.muster.codecs.BlocksWantedDecoder;
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.FriendsChangedDecoder;
 import io.muster.codecs.FriendsListedEncoder;
@@ -14,8 +13,6 @@ import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.FriendLimits;
 import io.muster.codecs.world.SlotTable;
-import io.muster.codecs.world.StoreLimits;
-import io.muster.node.link.ClusterRules;
 import io.muster.session.backend.Backend;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
@@ -55,7 +52,6 @@ public final class FriendHandler implements Feature
     private final ListState[] statesBySlot;
 
     private long lastLoadId;
-    private boolean hasSanctions;
 
     /** @param onBlocksChanged receives a player whose blocks have changed, have loaded, or have failed to load. */
     public FriendHandler(
@@ -77,11 +73,6 @@ public final class FriendHandler implements Feature
         statesBySlot = new ListState[players.slots()];
     }
 
-    public void onRules(final ClusterRules rules)
-    {
-        hasSanctions = rules.has(Capability.SANCTIONS);
-    }
-
     @Override
     public void onUserEntered(final Player player, final UserEnteredDecoder event)
     {
@@ -89,9 +80,8 @@ public final class FriendHandler implements Feature
         {
             final ListState state = stateOf(player);
             state.isMirrored = event.resumed() != BooleanType.TRUE;
-            player.awaitsBlocks = hasSanctions ?
-                player.awaitsBlocks || state.wantedLoadId == 0 : state.wantedLoadId == 0 && !world.isEmpty();
-            player.relations().hasUnconfirmedBlocks |= hasSanctions && state.isMirrored;
+            player.awaitsBlocks |= state.wantedLoadId == 0;
+            player.relations().hasUnconfirmedBlocks |= state.isMirrored;
             reload(player, 0, 0);
         }
     }
@@ -149,7 +139,7 @@ public final class FriendHandler implements Feature
         final ListState state = stateOf(player);
         if (state.attempts > 1)
         {
-            onLoadFailed(player);
+            reportMissingBlocks(player);
         }
         world.loadFriends(player, ++lastLoadId, callId, state.attempts++);
         state.dueNs = clock.nanoTime() + SlotTable.REPEAT_NS * Math.min(PAUSE_STEPS_MAX, 1 + state.attempts / 3);
@@ -174,7 +164,7 @@ public final class FriendHandler implements Feature
         {
             publisher.callRefused(player, packet.code(), packet.callId());
         }
-        onLoadFailed(player);
+        reportMissingBlocks(player);
     }
 
     /** A list that cannot be passed on now stays stale, so a later load repeats these steps. */
@@ -187,8 +177,7 @@ public final class FriendHandler implements Feature
             state.isMirrored = false;
             onBlocksChanged.accept(player);
         }
-        state.isMirrored = state.isMirrored || !hasSanctions && packet.version() == StoreLimits.ABSENT ||
-            mirror.send(player);
+        state.isMirrored = state.isMirrored || mirror.send(player);
 
         if (state.isSubscribed && (packet.callId() != 0 || hash != state.sentHash))
         {
@@ -244,16 +233,6 @@ public final class FriendHandler implements Feature
             isSame = player.blocked()[i] == blocked.getLong(i);
         }
         return isSame;
-    }
-
-    /** Tickets and live chat wait for the blocks. Below feature level 6 they wait only for the first attempts. */
-    private void onLoadFailed(final Player player)
-    {
-        if (!hasSanctions)
-        {
-            stopAwaiting(player);
-        }
-        reportMissingBlocks(player);
     }
 
     /** Notifies the master if it takes a player to have no blocks, although the store has not confirmed that. */

@@ -1,7 +1,5 @@
 package io.muster.session.front;
 
-import io.muster.codecs.Capability;
-import io.muster.node.link.ClusterRules;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
@@ -21,14 +19,11 @@ public final class NearerNodes implements Feature
 
     /** A move may fail. With 20 inputs and outputs a second, the node is named again after a minute. */
     private static final int RELAYED_UNTIL_REPEAT = 2_400;
-    private static final int SINCE_VERSION = 6;
 
     private final PlayerPublisher publisher;
     private final SessionNodeList sessionNodes;
     private final AtomicCounter named;
     private final boolean isOn;
-
-    private boolean hasOrderedLogins;
 
     public NearerNodes(
         final PlayerPublisher publisher,
@@ -42,18 +37,12 @@ public final class NearerNodes implements Feature
         this.isOn = isOn;
     }
 
-    /** Below feature level 6, a node that loses its link during a move takes the user back from the nearer node. */
-    public void onRules(final ClusterRules rules)
-    {
-        hasOrderedLogins = rules.has(Capability.ORDERED_LOGINS);
-    }
-
     @Override
     public void sweep(final Player player, final long nowNs)
     {
         final Seat seat = player.seat;
-        if (seat.frontNodeId > 0 && seat.packets >= RELAYED_MIN && isOn && hasOrderedLogins && seat.isTaken() &&
-            player.schemaVersion >= SINCE_VERSION && player.state() == PlayerState.LOGGED_IN &&
+        if (seat.frontNodeId > 0 && seat.packets >= RELAYED_MIN && isOn && seat.isTaken() &&
+            player.state() == PlayerState.LOGGED_IN &&
             sessionNodes.hasOtherAddress(seat.frontNodeId) && sessionNodes.isInOwnRegion(seat.frontNodeId))
         {
             seat.packets = -RELAYED_UNTIL_REPEAT;

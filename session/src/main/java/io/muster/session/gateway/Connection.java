@@ -62,12 +62,8 @@ final class Connection
     boolean isPaused;
     boolean isClosing;
     boolean isClosed;
-    /** The player has closed its WebSocket with status 1000, which is a logout in versions before 5. */
-    boolean isLoggedOut;
     /** The agent knows the connection. */
     boolean isKnownToAgent;
-    /** The version of the schema in the player's last valid message. */
-    int schemaVersion;
     /** Null until the node has offered datagrams. */
     PlayerDatagrams datagrams;
 

@@ -202,8 +202,7 @@ final class ConnectionWriter
     /** Notifies the agent of a closed connection. If its ring is full, the next sweep retries it. */
     void notifyClosed(final Connection connection)
     {
-        if (connection.isKnownToAgent &&
-            (connection.isLoggedOut ? inbound.loggedOut(connection.id, notice) : inbound.closed(connection.id, notice)))
+        if (connection.isKnownToAgent && inbound.closed(connection.id, notice))
         {
             connection.isKnownToAgent = false;
         }

@@ -1,9 +1,7 @@
 package io.muster.session.gateway;
 
 import io.muster.codecs.AttachedEncoder;
-import io.muster.codecs.DatagramsOfferedEncoder;
 import io.muster.codecs.frame.FrameSchema;
-import io.muster.codecs.frame.MusterFrames;
 import io.muster.session.datagram.DatagramLoop;
 import io.muster.session.datagram.PlayerConnection;
 import org.agrona.DirectBuffer;
@@ -14,14 +12,11 @@ import java.net.InetSocketAddress;
 /** Offers datagrams to a connection when it first has a seat, and joins them to the connection's writer and filter. */
 record DatagramOffers(DatagramLoop loop, ConnectionWriter writer, FrameFilter filter)
 {
-    private static final int SINCE_VERSION = MusterFrames.FRAMES.sinceVersion(DatagramsOfferedEncoder.TEMPLATE_ID);
-
     /** Sees each message of the agent after it was sent. */
     void onSent(final Connection connection, final DirectBuffer buffer, final int offset)
     {
         if (connection.datagrams == null && FrameSchema.templateId(buffer, offset) == AttachedEncoder.TEMPLATE_ID &&
-            connection.schemaVersion >= SINCE_VERSION && !connection.isClosing &&
-            !connection.isClosed)
+            !connection.isClosing && !connection.isClosed)
         {
             connection.datagrams = loop.offer(new Offered(connection));
         }

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import static io.muster.codecs.RefusalCode.NONE;
 import static io.muster.codecs.RefusalCode.RATE_LIMITED;
 import static io.muster.session.ring.InboundRing.FRAME_OFFSET;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
  * Checks the messages of players and their rates, and forwards them to the agent. Replies to heartbeats, and closes
@@ -34,6 +35,9 @@ final class FrameFilter
 {
     /** A read costs as much as this many bytes, so that single bytes are not cheaper than messages. */
     private static final int READ_BYTES_MIN = 256;
+    /** The sentence for SCHEMA_FOREIGN, a code that the clients of all releases know and after which none retries. */
+    private static final DirectBuffer OUTDATED = new UnsafeBuffer(
+        "This client is too old for the server; update it to an SDK of Muster 0.5 or later".getBytes(US_ASCII));
 
     private final FrameCheck check = new FrameCheck();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -142,6 +146,13 @@ final class FrameFilter
     {
         counters.framesReceived.increment();
 
+        if (FrameCheck.isOutdated(frame, FRAME_OFFSET, length))
+        {
+            connection.onRefused(frame, FRAME_OFFSET, length);
+            writer.close(connection, RefusalCode.SCHEMA_FOREIGN, OUTDATED);
+            return;
+        }
+
         final RefusalCode code = check.check(frame, FRAME_OFFSET, length);
         if (code != NONE)
         {
@@ -171,7 +182,6 @@ final class FrameFilter
 
     private void forward(final Connection connection, final int length)
     {
-        connection.schemaVersion = header.wrap(frame, FRAME_OFFSET).version();
         connection.onReceived(frame, FRAME_OFFSET, length);
         if (check.kind() == FrameKind.HEARTBEAT)
         {

@@ -182,12 +182,6 @@ final class GatewayEventLoop implements OutboundListener
         }
     }
 
-    /** The player closed its WebSocket with status 1000, which is a logout in versions before 5. */
-    void onLogout(final Connection connection)
-    {
-        connection.isLoggedOut = true;
-    }
-
     /** Writes all data that was appended since the last flush, or leaves that to the next pass. */
     void flush()
     {

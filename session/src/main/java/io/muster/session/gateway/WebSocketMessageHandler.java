@@ -17,7 +17,6 @@ import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameDecoder;
@@ -199,10 +198,7 @@ final class WebSocketMessageHandler extends ChannelInboundHandlerAdapter
         }
     }
 
-    /**
-     * Replies to a close frame, unless it is the reply to ours; the socket can be closed then. Status 1000 is a logout
-     * for clients before version 5. Browsers send 1001 when the page is left, and the player may reconnect.
-     */
+    /** Replies to a close frame, unless it is the reply to ours; the socket can be closed then. No status logs out. */
     private void onClose(final ChannelHandlerContext context, final CloseWebSocketFrame close)
     {
         if (connection.isClosing)
@@ -211,10 +207,6 @@ final class WebSocketMessageHandler extends ChannelInboundHandlerAdapter
         }
         else
         {
-            if (close.statusCode() == WebSocketCloseStatus.NORMAL_CLOSURE.code())
-            {
-                loop.onLogout(connection);
-            }
             context.writeAndFlush(close.retain()).addListener(ChannelFutureListener.CLOSE);
         }
     }

@@ -1,7 +1,6 @@
 package io.muster.session.guild;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeGuildDecoder;
 import io.muster.codecs.ChangeGuildEncoder;
 import io.muster.codecs.CheckInviteeEncoder;
@@ -10,7 +9,6 @@ import io.muster.codecs.InviteeCheckedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.frame.FrameSchema;
-import io.muster.node.link.ClusterRules;
 import io.muster.session.player.PendingRequest;
 import io.muster.session.player.Player;
 import io.muster.session.world.WorldNodes;
@@ -36,22 +34,15 @@ public final class InviteeChecks
         new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + CheckInviteeEncoder.BLOCK_LENGTH]);
     private final WorldNodes world;
 
-    private boolean isOn;
-
     public InviteeChecks(final WorldNodes world)
     {
         this.world = world;
     }
 
-    public void onRules(final ClusterRules rules)
-    {
-        isOn = rules.has(Capability.CHECKED_ACCOUNTS);
-    }
-
     /** Begins the check of a request that has just arrived, if the request is an invitation. */
     public void begin(final Player player, final PendingRequest request)
     {
-        final boolean isChecked = isOn && !world.isEmpty() &&
+        final boolean isChecked = !world.isEmpty() &&
             FrameSchema.templateId(request.buffer(), 0) == ChangeGuildDecoder.TEMPLATE_ID &&
             change.wrapAndApplyHeader(request.buffer(), 0, header).actionRaw() == GuildAction.INVITE.value();
         request.uncheckedInvitee = isChecked ? change.accountId() : 0;

@@ -319,7 +319,6 @@ public final class TicketHandler implements Feature
     public void on(final LogTimeDecoder event)
     {
         logClock.onLogTime(event.nowMs(), clock.nanoTime());
-        handover.onMasterVersion(event.actingVersion());
     }
 
     public void on(final StoredTicketDecoder event)
@@ -343,7 +342,6 @@ public final class TicketHandler implements Feature
     @Override
     public void onUserEntered(final Player player, final UserEnteredDecoder event)
     {
-        handover.onMasterVersion(event.actingVersion());
         factsOf(player).ratingKey = event.ratingKey();
         factsOf(player).keepsTicket = event.keepsTicket() == BooleanType.TRUE;
         onChanged(player, event.ticketEpoch(), event.matchId());

@@ -30,7 +30,6 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 final class TicketHandover
 {
     private static final Flow TO_PLAYER = Flow.of("session>player");
-    private static final int VERSION = 5;
     private static final int PART_BYTES = PartBytesEncoder.lengthMaxValue();
     /** Commands that wait under back-pressure. Beyond the limit only a client that still has its ticket keeps it. */
     private static final int UNSENT_MAX = 4_096;
@@ -45,7 +44,6 @@ final class TicketHandover
     private final Backend backend;
     private final PlayerPublisher players;
     private final UserKeys keys;
-    private boolean isSupported;
 
     TicketHandover(final Backend backend, final PlayerPublisher players, final UserKeys keys)
     {
@@ -54,16 +52,10 @@ final class TicketHandover
         this.keys = keys;
     }
 
-    /** Notes the version of an event of the master, which is the feature level. */
-    void onMasterVersion(final int version)
-    {
-        isSupported = version >= VERSION;
-    }
-
     /** Stores a ticket. A ticket that is ending deletes its stored copy, in case the master does not get its end. */
     void store(final OpenTicket ticket)
     {
-        if (!isSupported || ticket.player.schemaVersion < VERSION || unsent.size() >= UNSENT_MAX)
+        if (unsent.size() >= UNSENT_MAX)
         {
             return;
         }
@@ -115,8 +107,7 @@ final class TicketHandover
     void restore(final Player player, final StoredTicketDecoder event)
     {
         final int length = event.partOffset() + event.getPart(incoming, event.partOffset(), event.partLength());
-        if (event.isLast() == BooleanType.TRUE && player.schemaVersion >= VERSION &&
-            FRAMES.check(TO_PLAYER, incoming, 0, length) == RefusalCode.NONE)
+        if (event.isLast() == BooleanType.TRUE && FRAMES.check(TO_PLAYER, incoming, 0, length) == RefusalCode.NONE)
         {
             final long proof = keys.ticketProof(player.userId(),
                 fieldAt(TicketRestoredEncoder.eventSeqEncodingOffset()),

@@ -27,7 +27,6 @@ public final class OutageNotices implements Feature
     /** A game node repeats its report twice a second, or at each tick of a slower game. */
     private static final long REPORT_VALID_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
-    private static final int SINCE_VERSION = 5;
     private static final int GAME_NODE_SILENT = 1;
     private static final int GAME_PAUSED = 2;
     private static final int STORE_AWAY = 4;
@@ -100,8 +99,7 @@ public final class OutageNotices implements Feature
         final int ofSeat = (isSilent ? GAME_NODE_SILENT : 0) |
             (nowNs - seat.storeOutagesUntilNs < 0 ? seat.storeOutages : 0);
         final int present = (seat.isTaken() ? ofSeat : 0) | (world.isAway() || region.isCut() ? WORLD_AWAY : 0);
-        if (present != seat.toldOutages && player.state().isLoggedIn() &&
-            player.schemaVersion >= SINCE_VERSION)
+        if (present != seat.toldOutages && player.state().isLoggedIn())
         {
             seat.toldOutages = present;
             outages.wrapAndApplyHeader(message, 0, header)

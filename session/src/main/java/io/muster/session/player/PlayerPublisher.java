@@ -4,7 +4,6 @@ import io.muster.codecs.AccountAcceptedEncoder;
 import io.muster.codecs.AttachedEncoder;
 import io.muster.codecs.AuthenticatedDecoder;
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.FoundEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -24,9 +23,7 @@ import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserFoundDecoder;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.WelcomeEncoder;
-import io.muster.codecs.frame.MusterFrames;
 import io.muster.codecs.world.LoginIds;
-import io.muster.node.link.ClusterRules;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.ring.OutboundRings;
 import org.agrona.DirectBuffer;
@@ -70,7 +67,6 @@ public final class PlayerPublisher
     private final OutboundRings outbound;
     private final RefusalPublisher refusals;
     private final int heartbeatMs;
-    private boolean checksTypes;
     private final AtomicCounter outputsDropped;
 
     public PlayerPublisher(
@@ -85,25 +81,12 @@ public final class PlayerPublisher
         this.outputsDropped = outputsDropped;
     }
 
-    public void onRules(final ClusterRules rules)
-    {
-        checksTypes = rules.has(Capability.VERSIONS);
-    }
-
-    /** True if the feature level has typed games as Welcome announces them. */
-    public boolean checksTypes()
-    {
-        return checksTypes;
-    }
-
     /** Sends Welcome: the user is logged in. */
     public void welcome(
         final Player player, final UserEnteredDecoder event, final byte[] key, final long keyExpiresMs)
     {
-        final int version = Math.max(
-            WelcomeEncoder.loginIdSinceVersion() - 1, Math.min(player.schemaVersion, WelcomeEncoder.SCHEMA_VERSION));
-        final int blockLength = MusterFrames.FRAMES.blockLength(WelcomeEncoder.TEMPLATE_ID, version);
-        final int index = claim(player, ENCODED_LENGTH + blockLength + WelcomeEncoder.keyHeaderLength() + key.length);
+        final int index =
+            claim(player, ENCODED_LENGTH + WelcomeEncoder.BLOCK_LENGTH + WelcomeEncoder.keyHeaderLength() + key.length);
         if (index == 0)
         {
             return;
@@ -118,7 +101,7 @@ public final class PlayerPublisher
             .seat(event.seat())
             .seatsMax(event.seatsMax())
             .loginId(player.accountId == 0 ? 0 : LoginIds.of(event.keyGeneration()))
-            .checksTypes(checksTypes ? BooleanType.TRUE : BooleanType.FALSE)
+            .checksTypes(BooleanType.TRUE)
             .keepsTicket(event.keepsTicket() == BooleanType.TRUE ? BooleanType.TRUE : BooleanType.FALSE)
             .resumed(event.resumed());
         GameTypes.put(
@@ -126,9 +109,6 @@ public final class PlayerPublisher
             welcome.offset() + WelcomeEncoder.gameTypeEncodingOffset(),
             GameTypes.head(event.buffer(), event.offset() + UserEnteredDecoder.gameTypeEncodingOffset()),
             GameTypes.tail(event.buffer(), event.offset() + UserEnteredDecoder.gameTypeEncodingOffset()));
-        // For an earlier client the key overwrites the later fields, and so keeps the offset of all earlier versions.
-        header.version(version).blockLength(blockLength);
-        welcome.limit(welcome.offset() + blockLength);
         welcome.putKey(key, 0, key.length);
         outbound.commit();
     }
@@ -178,16 +158,15 @@ public final class PlayerPublisher
         trySend(player, reply, reply.capacity());
     }
 
-    /** Forwards a mailbox message. Only its cause is changed, if the player is of an earlier version. */
+    /** Forwards a mailbox message. */
     public void forward(final Player player, final UserMessageDecoder event)
     {
         final int length = event.messageLength();
         final int offset = event.limit() + UserMessageDecoder.messageHeaderLength();
-        final int index = EarlierCauses.isUnknown(player, event.buffer(), offset) ? 0 : claim(player, length);
+        final int index = claim(player, length);
         if (index > 0)
         {
             outbound.buffer().putBytes(index, event.buffer(), offset, length);
-            EarlierCauses.rewrite(player, outbound.buffer(), index);
             outbound.commit();
         }
     }
@@ -383,9 +362,8 @@ public final class PlayerPublisher
             attached.wrapAndApplyHeader(outbound.buffer(), index, header)
                 .instanceId(packet.instanceId())
                 .ackedInputSeq(packet.ackedInputSeq())
-                .ackedOutputSeq(packet.ackedOutputSeq()) // The null value if the game node is before version 5.
-                .ackedStateSeq(packet.ackedStateSeq())
-                .code(packet.code() == SeatAttachedDecoder.codeNullValue() ? 0 : packet.code());
+                .ackedOutputSeq(packet.ackedOutputSeq()) .ackedStateSeq(packet.ackedStateSeq())
+                .code(packet.code());
             outbound.commit();
         }
     }
@@ -428,7 +406,7 @@ public final class PlayerPublisher
      */
     public boolean close(final Player player)
     {
-        return outbound.close(player.connectionId, EarlierCauses.codeFor(player, player.closeCode),
+        return outbound.close(player.connectionId, player.closeCode,
             RefusalPublisher.sentenceOf(player.closeCode, player.closeText));
     }
 
@@ -439,7 +417,6 @@ public final class PlayerPublisher
         if (index > 0)
         {
             refusals.refused(outbound.buffer(), index, code, text)
-                .code(EarlierCauses.codeFor(player, code))
                 .requestSeq(requestSeq)
                 .queryId(queryId);
             outbound.commit();

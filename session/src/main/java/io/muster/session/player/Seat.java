@@ -25,8 +25,6 @@ public final class Seat
     public long ackedOutputSeq;
     /** The highest input that was forwarded, or that the player has named in Leave or Logout. */
     public long inputSeq;
-    /** True if the game node is of a release that does not know FlushSeat. */
-    public boolean isFlushUnknown;
     /** The state of the barrier before the seat closes. */
     public Flush flush = Flush.NONE;
     /** The reason with which the game sees the player leave. */
@@ -65,7 +63,6 @@ public final class Seat
         eventSeq = 0;
         ackedOutputSeq = 0;
         inputSeq = 0;
-        isFlushUnknown = false;
         flush = Flush.NONE;
         storeOutages = 0;
         toldOutages = 0;

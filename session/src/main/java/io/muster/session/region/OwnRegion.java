@@ -1,7 +1,6 @@
 package io.muster.session.region;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.NodeLocatedDecoder;
@@ -10,7 +9,6 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegionProbedDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.SetRegionEncoder;
-import io.muster.node.link.ClusterRules;
 import io.muster.node.link.MasterLink;
 import io.muster.session.backend.Backend;
 import io.muster.session.backend.CommandPublisher;
@@ -83,28 +81,17 @@ public final class OwnRegion implements Feature
         probeNs = clock.nanoTime();
     }
 
-    /** Returns the code for a cut that the client of a player knows. */
-    public static RefusalCode codeFor(final Player player)
-    {
-        return player.schemaVersion >= Capability.REGIONS.level() ?
-            RefusalCode.REGION_CUT : RefusalCode.MASTER_UNAVAILABLE;
-    }
-
     /** Sets the receiver of a sentence at the beginning and the end of each cut. To be called before the start. */
     public void logTo(final Consumer<String> newLog)
     {
         log = newLog;
     }
 
-    public void onRules(final ClusterRules rules)
-    {
-        isOn = !name.isEmpty() && rules.has(Capability.REGIONS);
-    }
-
     /** The region precedes the users of this incarnation, so that their first instances start here. */
     @Override
     public void onRegistered()
     {
+        isOn = !name.isEmpty();
         isReported = false;
         isBack = false;
         farNodes.clear();
@@ -202,7 +189,7 @@ public final class OwnRegion implements Feature
     {
         if (isCut && nowNs - cutNs >= (playsHere(player, nowNs) ? keptNs - FarNodes.SILENT_NS : LEAVE_NS))
         {
-            close.accept(player, codeFor(player));
+            close.accept(player, RefusalCode.REGION_CUT);
         }
     }
 

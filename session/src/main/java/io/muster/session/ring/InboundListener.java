@@ -17,7 +17,4 @@ public interface InboundListener
 
     /** A connection is lost, and the player may reconnect. Not called for a connection that the agent has closed. */
     void onClosed(long connectionId);
-
-    /** A WebSocket is closed with status 1000, which is a logout for clients before version 5. */
-    void onLoggedOut(long connectionId);
 }

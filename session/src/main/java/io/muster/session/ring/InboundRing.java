@@ -22,7 +22,6 @@ public final class InboundRing
     private static final int OPENED = 1;
     private static final int FRAME = 2;
     private static final int CLOSED = 3;
-    private static final int LEFT = 4;
 
     /** The agent is woken before the end of a batch that fills this part of the ring. */
     private static final int WAKING_SHARE = 16;
@@ -106,15 +105,6 @@ public final class InboundRing
         return write(CLOSED, connectionId, scratch, 0);
     }
 
-    /**
-     * Called by an event loop instead of {@link #closed} if the player has logged out. Returns false if the ring is
-     * full.
-     */
-    public boolean loggedOut(final long connectionId, final MutableDirectBuffer scratch)
-    {
-        return write(LEFT, connectionId, scratch, 0);
-    }
-
     private boolean write(
         final int type, final long connectionId, final MutableDirectBuffer scratch, final int length)
     {
@@ -136,7 +126,6 @@ public final class InboundRing
                 listener.onOpened(connectionId, length > FRAME_OFFSET ? buffer.getLong(index + FRAME_OFFSET) : 0);
             case FRAME -> listener.onFrame(connectionId, buffer, index + FRAME_OFFSET, length - FRAME_OFFSET);
             case CLOSED -> listener.onClosed(connectionId);
-            case LEFT -> listener.onLoggedOut(connectionId);
             default -> throw new IllegalStateException("unknown message type " + type);
         }
     }

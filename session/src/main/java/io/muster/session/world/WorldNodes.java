@@ -2,7 +2,6 @@ package io.muster.session.world;
 
 import io.muster.codecs.AuthenticateEncoder;
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.ChatKind;
 import io.muster.codecs.CheckNameEncoder;
 import io.muster.codecs.CredentialKind;
@@ -16,7 +15,6 @@ import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.ChatChannels;
 import io.muster.codecs.world.SlotTable;
-import io.muster.node.link.ClusterRules;
 import io.muster.node.playername.CheckedName;
 import io.muster.session.backend.Backend;
 import io.muster.session.feature.CycleClock;
@@ -67,7 +65,6 @@ public final class WorldNodes implements Feature
     private SlotTable slots = new SlotTable();
     private boolean isUnconfirmed;
     private long confirmNs;
-    private boolean hasSanctions;
 
     public WorldNodes(
         final CycleClock clock,
@@ -90,11 +87,6 @@ public final class WorldNodes implements Feature
     {
         slots.on(event);
         isUnconfirmed = false;
-    }
-
-    public void onRules(final ClusterRules rules)
-    {
-        hasSanctions = rules.has(Capability.SANCTIONS);
     }
 
     @Override
@@ -160,10 +152,10 @@ public final class WorldNodes implements Feature
         }
     }
 
-    /** Sends a packet of feature level 6 to each world node but that of an owner and an attempt. */
+    /** Sends a packet to each world node but that of an owner and an attempt. */
     public void sendToOthers(final long owner, final int attempt, final DirectBuffer packet)
     {
-        for (int i = 1; i < slots.size() && hasSanctions; i++)
+        for (int i = 1; i < slots.size(); i++)
         {
             send(owner, attempt + i, packet, packet.capacity());
         }

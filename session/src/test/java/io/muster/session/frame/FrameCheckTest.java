@@ -88,7 +88,6 @@ class FrameCheckTest
         assertEquals(RefusalCode.LIMIT_OUT_OF_RANGE, check(PlayerFrameEncoder.find(1, "arena", 0)));
         assertEquals(RefusalCode.LIMIT_OUT_OF_RANGE, check(PlayerFrameEncoder.find(1, "arena", 101)));
         assertEquals(RefusalCode.NONE, check(PlayerFrameEncoder.find(1, "arena", 100)));
-        assertEquals(RefusalCode.NONE, check(PlayerFrameEncoder.findOfVersion0(1, "arena")));
         assertEquals(RefusalCode.NONE, check(PlayerFrameEncoder.findRated(1, "arena", 1, 2, "a", "b", "c", "d", "e",
             "f")));
         assertEquals(RefusalCode.CONDITIONS_TOO_MANY,

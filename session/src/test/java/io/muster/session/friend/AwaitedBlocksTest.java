@@ -1,6 +1,5 @@
 package io.muster.session.friend;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.FriendsLoadedEncoder;
 import io.muster.codecs.Keyword;
@@ -18,7 +17,6 @@ import io.muster.codecs.TicketStatusDecoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.match.PlayerAttributes;
 import io.muster.codecs.world.FriendLimits;
-import io.muster.node.link.ClusterRules;
 import io.muster.session.FakeBackend;
 import io.muster.session.PlayerFrameEncoder;
 import io.muster.session.RawPlayer;
@@ -53,7 +51,6 @@ class AwaitedBlocksTest
     @BeforeEach
     void logIn()
     {
-        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.SANCTIONS.level(), false)));
         final QueueChangedEncoder queue = new QueueChangedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .queue(QUEUE).version(1).timeoutMs(600_000).state(QueueState.OPEN);
         queue.rangesCount(1).next().low(Long.MIN_VALUE).nodeId(9);

@@ -1,10 +1,8 @@
 package io.muster.session.front;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.NearerNodeDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.SessionNodesDecoder;
-import io.muster.node.link.ClusterRules;
 import io.muster.session.PlayerFrameEncoder;
 import io.muster.session.RawPlayer;
 import io.muster.session.SessionFixture;
@@ -63,18 +61,9 @@ class NearerNodesTest
         expectRelayed(seated("session.nearerNodes", "false"));
     }
 
-    @Test
-    void shouldNameNoNodeBeforeTheUpgradeIsFinalized()
-    {
-        final RawPlayer player = seated();
-        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(0, false)));
-        expectRelayed(player);
-    }
-
     private RawPlayer seated(final String... settings)
     {
         fixture = new SessionFixture(settings);
-        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.ORDERED_LOGINS.level(), false)));
         fixture.master.frontNodeId = FRONT;
         fixture.master.nodeUp(FRONT, NodeKind.SESSION);
         return fixture.seated(500, 70);

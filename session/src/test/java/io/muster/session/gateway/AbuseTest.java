@@ -1,5 +1,6 @@
 package io.muster.session.gateway;
 
+import io.muster.codecs.ClosingDecoder;
 import io.muster.codecs.LoginEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
@@ -122,6 +123,30 @@ class AbuseTest
         new UnsafeBuffer(message).putShort(4, (short)902);
 
         fixture.expectRefused(fixture.connect().sendMessage(message), RefusalCode.SCHEMA_FOREIGN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(shorts = { 0, 1, 4, 5, 6 })
+    void shouldTellAClientBeforeVersionSevenToUpdate(final short version)
+    {
+        final byte[] login = PlayerFrameEncoder.login(1, "ada");
+        new UnsafeBuffer(login).putShort(6, version);
+
+        final ClosingDecoder closing =
+            fixture.expectMessage(fixture.connect().sendMessage(login), ClosingDecoder.TEMPLATE_ID).closing();
+
+        assertEquals(RefusalCode.SCHEMA_FOREIGN, closing.code());
+        assertEquals(
+            "This client is too old for the server; update it to an SDK of Muster 0.5 or later", closing.sentence());
+    }
+
+    @Test
+    void shouldServeAClientOfVersionSeven()
+    {
+        final byte[] checkIn = PlayerFrameEncoder.checkIn(1);
+        new UnsafeBuffer(checkIn).putShort(6, (short)7);
+
+        fixture.expectMessage(fixture.connect().sendMessage(checkIn), SessionNodesDecoder.TEMPLATE_ID);
     }
 
     @Test

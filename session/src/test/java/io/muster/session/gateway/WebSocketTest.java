@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -213,37 +214,18 @@ class WebSocketTest
         fixture.await(() -> fixture.count("connections") == 0);
     }
 
-    @Test
-    void shouldLogOutAPlayerThatClosedNormallyWhileTheLinkWasDown()
-    {
-        final WebSocket socket = connect();
-        send(socket, PlayerFrameEncoder.ofVersion4(PlayerFrameEncoder.login(1, "ada")));
-        fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 0, 0);
-        expectMessage(WelcomeDecoder.TEMPLATE_ID);
-        fixture.backend.isRegistered = false;
-        fixture.backend.enqueue((listener) -> listener.onDown(RefusalCode.LEASE_EXPIRED));
-        fixture.step();
-        socket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
-        fixture.await(() -> fixture.count("connections") == 0);
-        fixture.backend.isRegistered = true;
-        fixture.backend.enqueue((listener) -> listener.onRegistered(3_000));
-
-        assertEquals("UserLeave", FRAMES.nameOf(fixture.command().templateId()));
-    }
-
-    /** Status 1000 logs out a client before version 5; any other end of a connection keeps the user. */
+    /** Most WebSocket libraries send status 1000 by default. */
     @ParameterizedTest
-    @CsvSource({ "4, 1000, UserLeave", "4, 1001, UserDetach", "4, 4001, UserDetach", "5, 1000, UserDetach" })
-    void shouldDistinguishALogoutFromALostConnection(final int version, final int status, final String command)
+    @ValueSource(ints = { 1000, 1001, 4001 })
+    void shouldKeepTheUserOfAClosedConnection(final int status)
     {
         final WebSocket socket = connect();
-        final byte[] login = PlayerFrameEncoder.login(1, "ada");
-        send(socket, version == 4 ? PlayerFrameEncoder.ofVersion4(login) : login);
+        send(socket, PlayerFrameEncoder.login(1, "ada"));
         fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 0, 0);
         expectMessage(WelcomeDecoder.TEMPLATE_ID);
         socket.sendClose(status, "").join();
 
-        assertEquals(command, FRAMES.nameOf(fixture.command().templateId()));
+        assertEquals("UserDetach", FRAMES.nameOf(fixture.command().templateId()));
         fixture.await(() -> fixture.count("connections") == 0);
         fixture.step();
         assertTrue(fixture.backend.commands.isEmpty());

@@ -1,7 +1,6 @@
 package io.muster.session.region;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeKind;
@@ -14,7 +13,6 @@ import io.muster.codecs.SeatReason;
 import io.muster.codecs.SessionNodesDecoder;
 import io.muster.codecs.SetRegionDecoder;
 import io.muster.codecs.UserRequestDecoder;
-import io.muster.node.link.ClusterRules;
 import io.muster.session.FakeBackend;
 import io.muster.session.PlayerFrameEncoder;
 import io.muster.session.RawPlayer;
@@ -47,7 +45,6 @@ class OwnRegionTest
     @BeforeEach
     void register()
     {
-        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.REGIONS.level(), false)));
         fixture.backend.enqueue((it) -> it.onRegistered(5_000));
         assertEquals("eu", nextReport());
         locate(SessionFixture.NODE_ID, NodeKind.SESSION, "eu");
