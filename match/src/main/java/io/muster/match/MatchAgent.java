@@ -29,7 +29,6 @@ import io.muster.match.queue.MatchQueue;
 import io.muster.match.queue.QueueHost;
 import io.muster.match.queue.QueueRegistry;
 import io.muster.match.queue.RangeLoad;
-import io.muster.node.link.ClusterRules;
 import io.muster.node.link.LinkListener;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
@@ -255,12 +254,6 @@ public final class MatchAgent implements Agent, LinkListener
         {
             queues.get(packet.queue()).on(packet);
         }
-    }
-
-    @Override
-    public void onRules(final ClusterRules rules)
-    {
-        host.samples.on(rules);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.muster.game.engine;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.muster.codecs.CallForEngineEncoder;
-import io.muster.codecs.Capability;
 import io.muster.codecs.EngineCallEndedDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -12,7 +11,6 @@ import io.muster.codecs.ReportSupplyEncoder;
 import io.muster.codecs.ServerSupply;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.world.SlotTable;
-import io.muster.node.link.ClusterRules;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.MessageHandler;
@@ -55,7 +53,7 @@ public final class EngineLink
     private volatile Map<GameVersion, Supply> supplies = Map.of();
     private Map<GameVersion, Supply> handled = supplies;
     private volatile int linksLost;
-    private boolean isKnownToMaster;
+    private boolean isLinkUp;
     private long dueNs;
     private long requestId;
 
@@ -95,14 +93,14 @@ public final class EngineLink
         }
     }
 
-    public void onRules(final ClusterRules rules)
+    public void linkUp()
     {
-        isKnownToMaster = rules.has(Capability.ENGINE_SERVERS);
+        isLinkUp = true;
     }
 
     public void linkDown()
     {
-        isKnownToMaster = false;
+        isLinkUp = false;
         linksLost++;
         reported.clear();
         handled = Map.of();
@@ -111,7 +109,7 @@ public final class EngineLink
     /** True if {@link #report} has work. */
     public boolean hasReports()
     {
-        return isKnownToMaster && handled != supplies;
+        return isLinkUp && handled != supplies;
     }
 
     /** Sends the changes of the supply. Returns false if the link has no room. */
@@ -219,7 +217,7 @@ public final class EngineLink
 
     private void send(final long id, final PendingCall call, final long nowNs, final MessageHandler toWorld)
     {
-        if (worldNodes.epoch() == 0 && isKnownToMaster && call.attempts > 0)
+        if (worldNodes.epoch() == 0 && isLinkUp && call.attempts > 0)
         {
             end(call).completeExceptionally(new SdkRefusal(RefusalCode.METHOD_UNKNOWN,
                 "the cluster has no world node"));

@@ -36,8 +36,6 @@ public final class StepLimits implements StepBudget
     private final long stepMaxNs;
     private final long stuckMaxNs;
 
-    private volatile boolean isStrict;
-
     private record Stops(int count, long lastNs)
     {
     }
@@ -53,19 +51,13 @@ public final class StepLimits implements StepBudget
         this.stuckMaxNs = stuckMaxNs;
     }
 
-    /** Applies the setting master.strict. Without it, a game that runs alone may take long steps. */
-    public void setStrict(final boolean isNowStrict)
-    {
-        isStrict = isNowStrict;
-    }
-
     @Override
     public synchronized boolean isUsedUp(
         final String entry, final boolean hasStandby, final long processorNs, final long elapsedNs)
     {
         final int earlier = countOf(entry);
         final long limitNs = earlier > 0 ? Math.max(LEAST_NS, stepMaxNs >> Math.min(earlier, Integer.SIZE)) :
-            isStrict || hasStandby ? stepMaxNs : Long.MAX_VALUE;
+            stepMaxNs;
         final boolean isUsedUp = processorNs >= limitNs || elapsedNs >= stuckMaxNs - MARGIN_NS;
         if (isUsedUp)
         {

@@ -1,7 +1,6 @@
 package io.muster.game.host;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeCapacityEncoder;
 import io.muster.codecs.InstanceBlockedEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
@@ -15,7 +14,6 @@ import io.muster.game.GameType;
 import io.muster.game.engine.EngineServers;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.version.VersionReports;
-import io.muster.node.link.ClusterRules;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -27,8 +25,6 @@ import java.util.List;
  */
 final class AgentCommands
 {
-    private static final int ZONES_LEVEL = 5;
-
     final SampleSwitch samples;
     final VersionReports versions;
 
@@ -55,8 +51,6 @@ final class AgentCommands
     private boolean declaresSamples;
     private boolean isZoneSent;
     private boolean isRegionSent;
-    private boolean hasRegions;
-    private int level;
     private int capacity;
     private int sentCapacity;
     private boolean isLinkUp;
@@ -96,25 +90,9 @@ final class AgentCommands
         sentCapacity = registeredCapacity;
         isZoneSent = zone == Keyword.NONE && region.isEmpty();
         isRegionSent = nodeRegion.isEmpty();
-        level = 0;
         isLinkUp = true;
-    }
-
-    /** The master converts each event to its feature level, so the version of an event is that level. */
-    void onEvent(final int version)
-    {
-        level = version;
-        crashes.onEvent(version);
-        leaderboards.onLevel(version);
-    }
-
-    void onRules(final ClusterRules rules)
-    {
-        hasRegions = rules.has(Capability.REGIONS);
-        assets.onRules(rules);
-        samples.on(rules);
-        versions.onRules(rules);
-        engines.link.onRules(rules);
+        versions.linkUp();
+        engines.link.linkUp();
     }
 
     /** Discards all commands: the master has removed this node and its instances. */
@@ -175,7 +153,7 @@ final class AgentCommands
     /** Queues the command that keeps a standby from taking over, or lets it again. */
     void setBlocked(final long instanceId, final boolean isBlocked)
     {
-        if (isLinkUp && level >= Capability.GUARDED_TAKEOVERS.level())
+        if (isLinkUp)
         {
             blocked.addLong(isBlocked ? instanceId : -instanceId);
         }
@@ -195,8 +173,9 @@ final class AgentCommands
         {
             selectDeclarations();
         }
-        return declarations.sendPending(master) && samples.sendPending(master) && collections.sendPending(master) &&
-            leaderboards.sendPending(master) && sendZone(master) && sendRegion(master) && sendCapacity(master) &&
+        return declarations.sendPending(master) && (!isLinkUp || samples.sendPending(master)) &&
+            collections.sendPending(master) && leaderboards.sendPending(master) &&
+            sendZone(master) && sendRegion(master) && sendCapacity(master) &&
             (!isLinkUp || assets.sendPending(master) && crashes.send(master)) && sendAbandoned(master) &&
             sendBlocked(master) && sendSupplies(master) && sendVersions(master);
     }
@@ -230,7 +209,7 @@ final class AgentCommands
 
     private boolean sendZone(final MasterPort master)
     {
-        if (isLinkUp && !isZoneSent && level >= ZONES_LEVEL)
+        if (isLinkUp && !isZoneSent)
         {
             isZoneSent = master.send(buffer, 0,
                 new LocateNodeEncoder().wrapAndApplyHeader(buffer, 0, header).zone(zone).region(region).limit());
@@ -241,7 +220,7 @@ final class AgentCommands
 
     private boolean sendRegion(final MasterPort master)
     {
-        if (isLinkUp && !isRegionSent && hasRegions)
+        if (isLinkUp && !isRegionSent)
         {
             final SetRegionEncoder command = new SetRegionEncoder().wrapAndApplyHeader(buffer, 0, header);
             command.isBack(BooleanType.FALSE).nextRegionsCount(0);

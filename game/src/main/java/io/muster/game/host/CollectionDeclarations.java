@@ -16,7 +16,7 @@ final class CollectionDeclarations
     /** Begins the declarations again, with or without those of the samples. */
     void select(final SampleSwitch samples)
     {
-        collections = samples.declarations(EngineType::declaredBy, DocumentCollection::name);
+        collections = samples.declarations(EngineType::declaredBy);
         next = 0;
     }
 

@@ -4,15 +4,12 @@ import io.muster.game.crash.CrashCommands;
 
 import java.util.function.Supplier;
 
-/** Sends the reports of crashes to the master. Below their feature level, the master would refuse the whole link. */
+/** Sends the reports of crashes to the master. */
 final class CrashSender
 {
-    private static final int FIRST_LEVEL = 5;
-
     private final Supplier<CrashCommands> crashes;
 
     private CrashCommands sending;
-    private int level;
 
     /** @param crashes returns the next report, or null. */
     CrashSender(final Supplier<CrashCommands> crashes)
@@ -20,17 +17,11 @@ final class CrashSender
         this.crashes = crashes;
     }
 
-    /** The master converts each event to its feature level, so the version of an event is that level. */
-    void onEvent(final int version)
-    {
-        level = version;
-    }
-
-    /** Sends the waiting reports, or drops them below their level. Returns false if the link has no room. */
+    /** Sends the waiting reports. Returns false if the link has no room. */
     boolean send(final MasterPort master)
     {
         sending = sending == null ? crashes.get() : sending;
-        while (sending != null && (level < FIRST_LEVEL || sendTo(master)))
+        while (sending != null && sendTo(master))
         {
             sending = crashes.get();
         }

@@ -35,7 +35,6 @@ import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.guard.StepLimits;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
-import io.muster.node.link.ClusterRules;
 import io.muster.node.link.LinkListener;
 import org.agrona.DirectBuffer;
 
@@ -101,14 +100,6 @@ final class EventRouter implements LinkListener
         commands.linkUp();
     }
 
-    @Override
-    public void onRules(final ClusterRules rules)
-    {
-        commands.onRules(rules);
-        agent.resume.onRules(rules);
-        stepLimits.setStrict(rules.isStrict());
-    }
-
     /** True if every worker has room for more events. */
     @Override
     public boolean hasRoom()
@@ -119,7 +110,6 @@ final class EventRouter implements LinkListener
     @Override
     public void onEvent(final int templateId, final DirectBuffer buffer, final int offset, final int length)
     {
-        commands.onEvent(header.wrap(buffer, offset).version());
         switch (templateId)
         {
             case StartInstanceDecoder.TEMPLATE_ID ->

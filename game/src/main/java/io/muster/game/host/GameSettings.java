@@ -86,7 +86,7 @@ public final class GameSettings
             "events of games that wait for a world node; further events are dropped; a power of two");
         loaders = settings.count("game.loaders", 4, 1, 64, "threads that load games");
         stepMaxNs = settings.durationNs("game.stepMax", "2s", "200ms", "24h",
-            "processor time after which a step ends its instance, if that has a standby or master.strict is on");
+            "processor time after which a step ends its instance");
         stuckMaxNs = settings.durationNs(
             "game.stuckMax", "30s", "3s", "24h", "the instances of a stuck worker are ended after this time");
         dumpDir = Path.of(settings.text(

@@ -1,7 +1,6 @@
 package io.muster.game.host;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.InstanceMissingEncoder;
 import io.muster.codecs.InstancesKeptDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -12,7 +11,6 @@ import io.muster.game.saved.SaveChannel;
 import io.muster.game.saved.SavedGame;
 import io.muster.game.saved.SavedLink;
 import io.muster.game.store.StoreChannel;
-import io.muster.node.link.ClusterRules;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -44,7 +42,6 @@ final class NodeResume
     private final SaveChannel saves;
     private final StoreChannel store;
     private ResumePhase phase;
-    private volatile boolean hasSavedGames;
     private volatile boolean isLinkSynced;
     private boolean isKnown;
     private long appliedCommandSeq;
@@ -68,15 +65,10 @@ final class NodeResume
         return phase == ResumePhase.REGISTERING ? saves.recoveredLink().incarnation() : 0;
     }
 
-    void onRules(final ClusterRules rules)
-    {
-        hasSavedGames = rules.has(Capability.SAVED_GAMES);
-    }
-
-    /** True if the master keeps the instances of a node that has saved them. */
+    /** True if this node saves its instances when it stops. */
     boolean hasSavedGames()
     {
-        return hasSavedGames && saves.isServed();
+        return saves.isServed();
     }
 
     /** Makes the saved games those of the new incarnation. The master accepts the earlier one until they resume. */
@@ -89,7 +81,7 @@ final class NodeResume
         if (phase == ResumePhase.REGISTERING)
         {
             phase = ResumePhase.LISTING;
-            if (!hasSavedGames || saves.recoveredLink().incarnation() == 0)
+            if (saves.recoveredLink().incarnation() == 0)
             {
                 onResumed();
             }

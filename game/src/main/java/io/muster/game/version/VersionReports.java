@@ -1,7 +1,6 @@
 package io.muster.game.version;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.DescribeVersionEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -16,7 +15,6 @@ import io.muster.game.typed.TypedGameType;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.node.link.ClusterRules;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.util.ArrayDeque;
@@ -62,7 +60,7 @@ public final class VersionReports
     private final VersionSource source;
     private final boolean takesAllGames;
     private final Consumer<CodedException> onFailure;
-    private boolean hasVersions;
+    private boolean isLinkUp;
     private List<LoadedVersion> serving;
     private List<GameType> upcoming = List.of();
     private boolean servesCurrent;
@@ -113,7 +111,7 @@ public final class VersionReports
 
     /**
      * Returns the versions whose services this node runs: the current version, or without one the node's own jars. It
-     * is null below feature level 6 and while the current version is not loaded, and a new list after each change.
+     * is null before the registration and while the current version is not loaded, and a new list after each change.
      */
     public List<LoadedVersion> serving()
     {
@@ -132,16 +130,16 @@ public final class VersionReports
         return servesCurrent;
     }
 
-    public void onRules(final ClusterRules rules)
+    public void linkUp()
     {
-        hasVersions = rules.has(Capability.VERSIONS);
-        isServingDue = hasVersions;
+        isLinkUp = true;
+        isServingDue = true;
     }
 
     /** Forgets all that the master knew of this incarnation. */
     public void linkDown()
     {
-        hasVersions = false;
+        isLinkUp = false;
         ownChanges = 0;
         listed.clear();
         reported.clear();
@@ -192,7 +190,7 @@ public final class VersionReports
     /** Advances the transfers, and notices a replaced jar. Allocates nothing while all is loaded. */
     public void poll(final long nowNs)
     {
-        if (hasVersions && ownChanges != library.changes())
+        if (isLinkUp && ownChanges != library.changes())
         {
             ownChanges = library.changes();
             reportOwn();

@@ -20,19 +20,15 @@ class StepLimitsTest
     private final StepLimits limits = new StepLimits(() -> nowNs, 2_000 * MS, 30_000 * MS);
 
     @Test
-    void shouldLeaveAGameThatRunsAloneItsLongStepsUnlessStrict()
+    void shouldGiveEachGameTheSameBudget()
     {
-        assertEquals(List.of(29_000L, 2_000L), List.of(stopMs("Chess.input", false), stopMs("Tag.input", true)));
-
-        limits.setStrict(true);
-
-        assertEquals(2_000, stopMs("Go.input", false));
+        assertEquals(List.of(2_000L, 2_000L), List.of(stopMs("Chess.input", false), stopMs("Tag.input", true)));
     }
 
     @Test
     void shouldHalveTheBudgetOfAMethodAtEachStopAndForgetThatLater()
     {
-        assertEquals(List.of(29_000L, 1_000L, 500L, 250L, 200L, 200L),
+        assertEquals(List.of(2_000L, 1_000L, 500L, 250L, 200L, 200L),
             Stream.generate(() -> stopMs("Tag.input", false)).limit(6).toList());
         assertEquals(2_000, stopMs("Tag.tick", true));
 

@@ -1,6 +1,5 @@
 package io.muster.game.host;
 
-import io.muster.codecs.Capability;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.engine.EngineServers;
 import io.muster.game.progress.WorkerProgress;
@@ -33,7 +32,7 @@ class BlockedStepsTest
     @Test
     void shouldNameALongStepBeforeHalfTheTimeoutOfStandbysAndThenItsEnd()
     {
-        register(Capability.GUARDED_TAKEOVERS.level());
+        commands.linkUp();
         worker.startCall(7);
         assertEquals(List.of(), advance(3, 50));
         assertEquals(List.of("blocked 7 TRUE"), advance(2, 50));
@@ -47,26 +46,11 @@ class BlockedStepsTest
     @Test
     void shouldNotBlameAStepForAPauseOfTheProcess()
     {
-        register(Capability.GUARDED_TAKEOVERS.level());
+        commands.linkUp();
         worker.startCall(7);
         advance(1, 50);
 
         assertEquals(List.of(), advance(1, 5_000));
-    }
-
-    @Test
-    void shouldSendNothingToAMasterThatDoesNotKnowTheCommand()
-    {
-        register(Capability.GUARDED_TAKEOVERS.level() - 1);
-        worker.startCall(7);
-
-        assertEquals(List.of(), advance(100, 50));
-    }
-
-    private void register(final int level)
-    {
-        commands.linkUp();
-        commands.onEvent(level);
     }
 
     /** Returns the commands that some duty cycles have sent. */

@@ -32,21 +32,11 @@ class CrashSenderTest
     @Test
     void shouldKeepAReportWhileTheLinkIsFull()
     {
-        sender.onEvent(5);
         master.isFull = true;
         assertFalse(sender.send(master));
 
         master.isFull = false;
         assertTrue(sender.send(master));
         assertEquals(REPORT, master.received);
-    }
-
-    @Test
-    void shouldSendNothingToAMasterAtLevelFour()
-    {
-        sender.onEvent(4);
-
-        assertTrue(sender.send(master));
-        assertEquals(List.of(), master.received);
     }
 }

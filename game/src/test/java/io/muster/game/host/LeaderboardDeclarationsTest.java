@@ -16,18 +16,15 @@ class LeaderboardDeclarationsTest implements MasterPort
     private final List<String> sent = new ArrayList<>();
 
     @Test
-    void shouldDeclareOnlyWhatTheWorldNodesOfTheLevelCanRead()
+    void shouldDeclareALeaderboardOnceInItsPlainForm()
     {
         final LeaderboardDeclarations declarations = new LeaderboardDeclarations(List.of(
             Leaderboard.sum("wins").withSeasons("@daily", "utc").withRewards("1:coins=1_000, skin:red=1")));
         declarations.onSlotsChanged();
-        for (final int level : List.of(5, 5, 6, 6))
-        {
-            declarations.onLevel(level);
-            declarations.sendPending(this);
-        }
+        declarations.sendPending(this);
+        declarations.sendPending(this);
 
-        assertEquals(List.of("daily UTC 1:coins=1000", "daily UTC 1:coins=1000,skin:red=1"), sent);
+        assertEquals(List.of("daily UTC 1:coins=1000,skin:red=1"), sent);
     }
 
     @Override

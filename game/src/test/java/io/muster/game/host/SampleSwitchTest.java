@@ -1,7 +1,6 @@
 package io.muster.game.host;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.SamplesListedDecoder;
@@ -11,7 +10,6 @@ import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.jar.GameJar;
 import io.muster.game.samples.HeroHall;
-import io.muster.node.link.ClusterRules;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -28,23 +26,15 @@ class SampleSwitchTest
     {
     }
 
-    private static final ClusterRules STRICT = new ClusterRules(Capability.STRICT_RULES.level(), true);
     private static final DocumentCollection NOTES = DocumentCollection.of("hall.notes", 8);
 
     private final GameType sample = new HeroHall.Type();
     private final GameType own = new Studio("poker", 2, null, List.of(NOTES));
 
     @Test
-    void shouldNotLetASampleOpenTheCollectionOfAnOwnGame()
-    {
-        assertEquals(List.of(NOTES, sample.collections().get(0)), declared(new SampleSwitch(List.of(own, sample))));
-    }
-
-    @Test
-    void shouldDeclareNothingOfASampleBesideOwnGamesWhileStrict()
+    void shouldDeclareNothingOfASampleBesideOwnGames()
     {
         final SampleSwitch samples = new SampleSwitch(List.of(own, sample));
-        samples.on(STRICT);
 
         assertEquals(List.of(NOTES), declared(samples));
         assertTrue(samples.runs(own));
@@ -55,7 +45,6 @@ class SampleSwitchTest
     void shouldFollowTheMasterOnANodeWithoutOwnGames()
     {
         final SampleSwitch samples = new SampleSwitch(List.of(sample));
-        samples.on(STRICT);
         assertEquals(List.of(), declared(samples));
 
         samples.on(listed(BooleanType.FALSE));
@@ -74,7 +63,7 @@ class SampleSwitchTest
 
     private static List<DocumentCollection> declared(final SampleSwitch samples)
     {
-        return samples.declarations(GameType::collections, DocumentCollection::name);
+        return samples.declarations(GameType::collections);
     }
 
     private static SamplesListedDecoder listed(final BooleanType hasOwnGames)

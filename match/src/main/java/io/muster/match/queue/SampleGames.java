@@ -2,23 +2,16 @@ package io.muster.match.queue;
 
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.SamplesListedDecoder;
-import io.muster.node.link.ClusterRules;
 
 import java.util.HashSet;
 import java.util.Set;
 
-/** The sample games, whose queues take no tickets in a strict cluster with games of its own. */
+/** The sample games, whose queues take no tickets in a cluster with games of its own. */
 public final class SampleGames
 {
-    static final String OFF = "master.strict switches the sample games off beside own games";
+    static final String OFF = "the sample games are off beside own games";
 
     private final Set<String> besideOwnGames = new HashSet<>();
-    private boolean isStrict;
-
-    public void on(final ClusterRules rules)
-    {
-        isStrict = rules.isStrict();
-    }
 
     public void on(final SamplesListedDecoder event)
     {
@@ -36,6 +29,6 @@ public final class SampleGames
 
     boolean isOff(final String game)
     {
-        return isStrict && besideOwnGames.contains(game);
+        return besideOwnGames.contains(game);
     }
 }
