@@ -101,10 +101,13 @@ public final class WorldAgent implements Agent, LinkListener
         return counters.slotEpoch.get() != 0;
     }
 
-    /** Returns the feature level for migrations. A foreign database gets none. Any thread may call this. */
+    /**
+     * Returns the feature level for migrations. A foreign database gets none, and neither does that of a cluster which
+     * is too old. Any thread may call this.
+     */
     int databaseLevel()
     {
-        return wasAccepted() ? Math.max(Schema.FIRST_LEVEL, outbox.rules().featureLevel()) : Schema.FIRST_LEVEL;
+        return wasAccepted() ? outbox.rules().featureLevel() : Schema.FIRST_LEVEL;
     }
 
     @Override

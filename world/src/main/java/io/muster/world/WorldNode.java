@@ -1,7 +1,6 @@
 package io.muster.world;
 
 import io.aeron.Aeron;
-import io.muster.codecs.Capability;
 import io.muster.codecs.world.SlotTable;
 import io.muster.node.NodeResources;
 import io.muster.node.alert.NodeAlerts;
@@ -135,7 +134,6 @@ public final class WorldNode implements Node
                 store.storeId(), accounts.id(), store.locationId() ^ accounts.locationId(), world.replacedStoreId),
             outbox, features, counters);
         store.followLevel(agent::databaseLevel);
-        events.followLevel(agent::databaseLevel);
         accounts.followLevel(agent::databaseLevel);
         resources.add(threads.run(agent));
         resources.add(threads.restWhile(() -> true));
@@ -151,8 +149,8 @@ public final class WorldNode implements Node
         final OperatorPages commands = new OperatorPages(page, agent::wasAccepted);
         final ReportingStore reporting = new ReportingStore(store, outbox);
         new AccountPages(accounts.operations(), accounts.messages().profiles(), reporting, events).addTo(commands);
-        new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations(),
-            () -> outbox.rules().has(Capability.ASSETS)).addTo(commands);
+        new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations())
+            .addTo(commands);
         new ExportPage(accounts.operations(), outbox.queries(), features.guildOperations(),
             features.leaderboards().reader(), features.leaderboards().seasons().parked(), features.reports(),
             features.debts(), store).addTo(commands);

@@ -1,6 +1,5 @@
 package io.muster.codecs.world;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 
 /** The limits of the store, and the numbers with a fixed meaning in its messages. */
@@ -21,7 +20,7 @@ public final class StoreLimits
     public static final int OWNER_DOCUMENTS_MAX = 1_024;
     /** Bytes of all documents of one owner. */
     public static final int OWNER_BYTES_MAX = 1 << 20;
-    /** Balances that are not zero: of a guild, and of any owner without {@link Capability#LARGE_ACCOUNTS}. */
+    /** Balances that are not zero, of a guild. */
     public static final int OWNER_BALANCES_MAX = 512;
 
     /** Balances of one account that are not zero. */

@@ -79,7 +79,7 @@ final class ReleasedDatabases implements AutoCloseable
             Map.of("accounts.url", accountsUrl.toString(), "accounts.passwordFile", passwordFile))),
             store, outbox, EventPublisher.OFF, new Counters(), () -> nowMs, System.err::println)
             .start(Assertions::fail);
-        outbox.rules(new ClusterRules(level, false));
+        outbox.rules(new ClusterRules(level));
         store.followLevel(() -> level);
         accounts.followLevel(() -> level);
     }

@@ -46,7 +46,7 @@ class ReleasedServerTest
     }
 
     @ParameterizedTest
-    @ValueSource(ints = { 6, FeatureLevel.NEWEST })
+    @ValueSource(ints = { 7, FeatureLevel.NEWEST })
     void shouldReadTheDocumentsTimersOffersAndNotices(final int level) throws IOException
     {
         try (ReleasedDatabases databases = ReleasedDatabases.ofFiles(release, level))

@@ -30,8 +30,8 @@ class ReleasedSqliteTest
     private Release release;
 
     @ParameterizedTest
-    @CsvSource({ "25af58f2, 5, accounts 1, store 3", "93ca4c75, 6, accounts 2, store 4" })
-    void shouldReadEverythingAndKeepTheVersionsBeforeTheUpgradeIsFinal(
+    @CsvSource({ "25af58f2, 7, accounts 2, store 4", "93ca4c75, 7, accounts 2, store 4" })
+    void shouldReadEverythingAndMigrateToTheVersionsOfTheLastRelease(
         final String commit, final int level, final String accounts, final String store) throws IOException
     {
         try (ReleasedDatabases databases = open(commit, level))
@@ -58,7 +58,7 @@ class ReleasedSqliteTest
 
     /** Ada's hero has trained once while no world node ran. */
     @ParameterizedTest
-    @CsvSource({ "25af58f2, 5", "25af58f2, " + FeatureLevel.NEWEST, "93ca4c75, 6", "93ca4c75, " + FeatureLevel.NEWEST })
+    @CsvSource({ "25af58f2, 7", "25af58f2, " + FeatureLevel.NEWEST, "93ca4c75, 7", "93ca4c75, " + FeatureLevel.NEWEST })
     void shouldApplyTheOpenWritesOfTheSpoolsOnce(final String commit, final int level) throws IOException
     {
         try (ReleasedDatabases databases = open(commit, level))

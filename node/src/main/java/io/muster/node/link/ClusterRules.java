@@ -1,17 +1,30 @@
 package io.muster.node.link;
 
 import io.muster.codecs.Capability;
+import io.muster.node.BuildVersion;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 
 /**
  * The values of the master's log that nodes obey.
  *
- * @param featureLevel the level in force. A master below level 6 does not name its level, which then reads as 0.
- * @param isStrict     the setting {@code master.strict}; false below level 6.
+ * @param featureLevel the level in force.
  */
-public record ClusterRules(int featureLevel, boolean isStrict)
+public record ClusterRules(int featureLevel)
 {
-    /** The rules of a cluster without {@link Capability#STRICT_RULES}, and of a node that has not registered yet. */
-    public static final ClusterRules NONE = new ClusterRules(0, false);
+    /** The rules of a node that has not registered yet. */
+    public static final ClusterRules NONE = new ClusterRules(0);
+
+    /** The lowest feature level of a running cluster with which this release works: that of release 0.5. */
+    public static final int LEVEL_MIN = 7;
+
+    /** @param level of the running masters; 0 if they name none. */
+    public static CodedException tooOld(final long level)
+    {
+        return ErrorCode.CLUSTER_TOO_OLD.exception("the masters run " +
+            (level > 0 ? "at feature level " + level : "at an earlier feature level") + ", and version " +
+            BuildVersion.NAME + " needs level " + LEVEL_MIN);
+    }
 
     /** True if the level in force has a capability, so that no node can return to a release without the capability. */
     public boolean has(final Capability capability)

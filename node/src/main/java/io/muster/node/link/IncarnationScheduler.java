@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * set back, the master refuses it, and the next number follows the one that the master knows. The next incarnation is
  * delayed longer if the previous one ended soon, up to a limit.
  * <p>
- * If another running process has the same node id, or the cluster does not accept this build, the process stops.
+ * If another running process has the same node id, or the cluster and this build do not fit, the process stops.
  */
 final class IncarnationScheduler
 {
@@ -80,11 +80,27 @@ final class IncarnationScheduler
             failure = ErrorCode.NODE_TOO_OLD.exception(
                 "the cluster was upgraded, and does not accept version " + BuildVersion.NAME + " any more");
         }
+        else if (refusal.code() == RefusalCode.REGISTRATION_MALFORMED)
+        {
+            // The masters of release 0.2 know no world nodes.
+            refusesLevel(refusal.featureLevel() == LinkRefusedDecoder.featureLevelNullValue() ?
+                0 : refusal.featureLevel());
+        }
         else if (refusal.code() == RefusalCode.INCARNATION_STALE)
         {
             final long other = refusal.otherIncarnation();
             current = other < startMs + AHEAD_MAX_MS ? Math.max(current, other) : current;
         }
+    }
+
+    /** Stops the process if the masters are below the lowest level of this build. @return true in that case. */
+    boolean refusesLevel(final int level)
+    {
+        if (level < ClusterRules.LEVEL_MIN)
+        {
+            failure = ClusterRules.tooOld(level);
+        }
+        return level < ClusterRules.LEVEL_MIN;
     }
 
     /**
@@ -106,7 +122,7 @@ final class IncarnationScheduler
         }
     }
 
-    /** @throws CodedException NODE_ID_TAKEN if another process has this node id; NODE_TOO_OLD after an upgrade. */
+    /** @throws CodedException NODE_ID_TAKEN, NODE_TOO_OLD or CLUSTER_TOO_OLD. */
     void checkAccepted()
     {
         if (failure != null)

@@ -27,7 +27,6 @@ public final class LinkCounters
     final AtomicCounter sessionsFailed;
     final AtomicCounter position;
     final AtomicCounter registered;
-    final AtomicCounter waitsForFinalize;
     final DurationHistogram latency;
     final CommandCounts commands;
 
@@ -54,8 +53,6 @@ public final class LinkCounters
         sessionsFailed = counters.counter("link_sessions_failed_total", "cluster sessions that failed");
         position = counters.counter("link_position", "highest log position seen in events");
         registered = counters.counter("link_registered", "1 while this node is registered");
-        waitsForFinalize = counters.counter("link_waits_for_finalize",
-            "1 while the feature level of the cluster has no nodes of this kind");
         latency = counters.histogram("muster_control_seconds", "time from sending a command to its acknowledgement");
         commands = new CommandCounts((name) ->
             counters.sample("muster_commands_total", "commands of a registered node, by message", "command", name));

@@ -1,6 +1,5 @@
 package io.muster.node.link;
 
-import io.muster.codecs.BooleanType;
 import io.muster.codecs.CommandsAppliedDecoder;
 import io.muster.codecs.CommandsHeldDecoder;
 import io.muster.codecs.CommandsWantedDecoder;
@@ -10,7 +9,6 @@ import io.muster.codecs.LinkRefusedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeDownDecoder;
-import io.muster.codecs.NodeKind;
 import io.muster.codecs.NodeRegisteredDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RulesChangedDecoder;
@@ -38,7 +36,6 @@ public final class LinkProtocol
     /** Maximum length of a command, header included: it must fit into one datagram with the smallest MTU. */
     public static final int COMMAND_BYTES_MAX = 1024;
 
-    private static final int WORLD_NODES_LEVEL = 5;
     private static final Flow RECEIVED = Flow.of("master>node");
     private static final long NO_INCARNATION = 0;
     /** A new leader is reported in two ways: by itself and by the cluster. This is the time limit for the second. */
@@ -216,23 +213,8 @@ public final class LinkProtocol
         if (linkRefused.nodeId() == nodeId && linkRefused.incarnation() == incarnations.current())
         {
             incarnations.onRefused(nowNs, linkRefused, RunClock.INSTANCE.isStarved());
-            counters.waitsForFinalize.setRelease(isKindUnknown(linkRefused) ? 1 : 0);
             end(nowNs, linkRefused.code());
         }
-    }
-
-    /** A master of an earlier build names no level. Its level is 4, which has no world nodes. */
-    private boolean isKindUnknown(final LinkRefusedDecoder refusal)
-    {
-        return registration.role().kind() == NodeKind.WORLD && refusal.code() == RefusalCode.REGISTRATION_MALFORMED &&
-            (refusal.featureLevel() == LinkRefusedDecoder.featureLevelNullValue() ||
-            refusal.featureLevel() < WORLD_NODES_LEVEL);
-    }
-
-    /** True while the cluster has no nodes of this kind at its feature level. The link keeps trying to register. */
-    public boolean waitsForFinalize()
-    {
-        return counters.waitsForFinalize.get() != 0;
     }
 
     /** True while a command has waited for the master for a second or more. */
@@ -383,23 +365,31 @@ public final class LinkProtocol
         counters.registered.setRelease(next == State.REGISTERED ? 1 : 0);
     }
 
+    /**
+     * The listener learns nothing of a cluster that is too old, and so changes no stored data. The node does not
+     * deregister either, since the master would then drop the saved games that a node of its own release can resume.
+     */
     private void on(final NodeRegisteredDecoder event)
     {
-        if (state == State.REGISTERING)
+        final int level =
+            event.featureLevel() == NodeRegisteredDecoder.featureLevelNullValue() ? 0 : event.featureLevel();
+        if (incarnations.refusesLevel(level))
+        {
+            end(takenNs, RefusalCode.BUILD_TOO_OLD);
+        }
+        else if (state == State.REGISTERING)
         {
             incarnations.onRegistered(takenNs);
-            counters.waitsForFinalize.setRelease(0);
             commands.onLease(TimeUnit.MILLISECONDS.toNanos(event.leaseMs()));
             become(State.REGISTERED);
-            listener.onRules(event.featureLevel() == NodeRegisteredDecoder.featureLevelNullValue() ?
-                ClusterRules.NONE : new ClusterRules(event.featureLevel(), event.isStrict() == BooleanType.TRUE));
+            listener.onRules(new ClusterRules(level));
             listener.onRegistered(event.leaseMs());
         }
     }
 
     private void on(final RulesChangedDecoder event)
     {
-        listener.onRules(new ClusterRules(event.featureLevel(), event.isStrict() == BooleanType.TRUE));
+        listener.onRules(new ClusterRules(event.featureLevel()));
     }
 
     private void on(final CommandsHeldDecoder event)

@@ -27,8 +27,6 @@ public final class MasterLink implements AutoCloseable
     /** Maximum length of a command, header included. */
     public static final int COMMAND_BYTES_MAX = LinkProtocol.COMMAND_BYTES_MAX;
 
-    /** A new cluster is at the first feature level for a moment too, until its leader has raised the level. */
-    private static final long REPORT_WAIT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int FRAGMENT_LIMIT = 64;
     private static final long CLOSE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -41,8 +39,6 @@ public final class MasterLink implements AutoCloseable
     private final IdleSlots slots = new IdleSlots(1);
     private final FragmentAssembler onEvents = new FragmentAssembler(this::onEventBatch);
     private long nowNs;
-    private long waitNs;
-    private boolean isWaitReported;
 
     /**
      * Binds the event endpoint of the registration.
@@ -76,14 +72,7 @@ public final class MasterLink implements AutoCloseable
      */
     public int poll(final long newNowNs)
     {
-        waitNs = link.waitsForFinalize() ? waitNs + newNowNs - nowNs : 0;
         nowNs = newNowNs;
-        if (!isWaitReported && waitNs >= REPORT_WAIT_NS)
-        {
-            isWaitReported = true;
-            System.err.println("muster: the feature level of the cluster has no nodes of this kind yet; " +
-                "this node waits for `./muster upgrade finalize`, and registers after that");
-        }
         final int received = session.poll(nowNs) + events.poll(onEvents, FRAGMENT_LIMIT);
         if (slots.hasBegun(nowNs))
         {

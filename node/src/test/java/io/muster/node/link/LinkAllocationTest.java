@@ -40,7 +40,8 @@ class LinkAllocationTest
     void shouldNotAllocatePerCommandOrEvent()
     {
         link.poll(nowNs, ingress);
-        receive(nodeRegistered.wrapAndApplyHeader(event, 0, header).leaseMs(1).encodedLength());
+        receive(nodeRegistered.wrapAndApplyHeader(event, 0, header).leaseMs(1)
+            .featureLevel(ClusterRules.LEVEL_MIN).encodedLength());
         assertTrue(link.isRegistered());
 
         sendAndReceive();

@@ -3,11 +3,15 @@ package io.muster.node.link;
 import io.muster.codecs.LinkRefusedEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +36,34 @@ class LinkProtocolTest
     private final LossyIngress ingress = new LossyIngress();
     private final ExpandableArrayBuffer events = new ExpandableArrayBuffer();
     private long nowNs = Long.MAX_VALUE - TimeUnit.SECONDS.toNanos(1);
+
+    @ParameterizedTest
+    @ValueSource(ints = { 6, 65_535 }) // The masters of 0.3 and 0.2 name no level.
+    void shouldStopWithoutTellingItsAgentOfAClusterBelowLevelSeven(final int level)
+    {
+        master.featureLevel = level;
+
+        assertEquals(ErrorCode.CLUSTER_TOO_OLD, assertThrows(CodedException.class, this::turn).error());
+        assertEquals(0, node.registered);
+
+        link.deregister();
+        assertTrue(link.isDeregistered());
+        assertTrue(master.isUp(), "the master still keeps the saved games");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 4, 65_535 })
+    void shouldStopIfAClusterBelowLevelSevenDoesNotKnowItsKind(final int level)
+    {
+        link.poll(nowNs, ingress);
+        link.onEgress(nowNs, events, 0, new LinkRefusedEncoder()
+            .wrapAndApplyHeader(events, 0, new MessageHeaderEncoder()).nodeId(RecordingNode.NODE_ID)
+            .incarnation(link.incarnation()).code(RefusalCode.REGISTRATION_MALFORMED).featureLevel(level)
+            .otherEndpoint("").limit());
+
+        assertEquals(ErrorCode.CLUSTER_TOO_OLD,
+            assertThrows(CodedException.class, () -> link.poll(nowNs, ingress)).error());
+    }
 
     @Test
     void shouldRegisterFirst()
@@ -334,28 +366,6 @@ class LinkProtocolTest
         assertTrue(link.isRegistered());
         assertTrue(turns < 30, turns + " refusals");
         assertEquals(List.of(), node.downs, "it was never registered");
-    }
-
-    @Test
-    void shouldWaitForTheFeatureLevelOfAWorldNodeAndKeepTrying()
-    {
-        final LinkProtocol world = new LinkProtocol(RecordingNode.settings(),
-            new NodeRegistration(1, "localhost:1", "localhost:2", new NodeRegistration.WorldPart()),
-            node, counters, START_MS);
-        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        for (final int level : new int[]{ LinkRefusedEncoder.featureLevelNullValue(), 4, 5 })
-        {
-            nowNs += TimeUnit.MINUTES.toNanos(1);
-            world.poll(nowNs, ingress);
-            world.onEgress(nowNs, buffer, 0, new LinkRefusedEncoder()
-                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).nodeId(RecordingNode.NODE_ID)
-                .incarnation(world.incarnation()).code(RefusalCode.REGISTRATION_MALFORMED).featureLevel(level)
-                .otherEndpoint("").limit());
-
-            assertEquals(level != 5, world.waitsForFinalize(), "level " + level);
-        }
-
-        assertEquals(START_MS + 2, world.incarnation());
     }
 
     @Test

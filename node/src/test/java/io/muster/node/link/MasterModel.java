@@ -31,6 +31,7 @@ final class MasterModel
     static final long LEASE_MS = 3_000;
 
     long leaseMs = LEASE_MS;
+    int featureLevel = ClusterRules.LEVEL_MIN;
 
     private static final int EVENTS_PER_BATCH_MAX = 16;
 
@@ -217,7 +218,7 @@ final class MasterModel
             {
                 check(commandSeq == 1, "a registration is the first command");
                 appendEvent(message, new NodeRegisteredEncoder().wrapAndApplyHeader(message, 0, headerEncoder)
-                    .leaseMs(leaseMs).encodedLength());
+                    .leaseMs(leaseMs).featureLevel(featureLevel).encodedLength());
             }
             case UserDetachDecoder.TEMPLATE_ID ->
             {

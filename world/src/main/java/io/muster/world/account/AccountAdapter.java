@@ -235,10 +235,9 @@ final class AccountAdapter implements AccountMessages
             calls.verifyEmail(caller, new String(bytesOf(call::wrapCode), StandardCharsets.UTF_8));
     }
 
-    /** A released program may keep its token over a logout, also after it has been built with a later SDK. */
     private CompletableFuture<Account> on(final Caller caller, final EndTokenDecoder call)
     {
-        return outbox.rules().isStrict() ? calls.endToken(caller, bytesOf(call::wrapToken)) : calls.describe(caller);
+        return calls.endToken(caller, bytesOf(call::wrapToken));
     }
 
     /** The reply goes first, because a revocation closes the connection. */

@@ -2,6 +2,7 @@ package io.muster.world.account;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.link.ClusterRules;
 import io.muster.node.status.Counters;
 import io.muster.world.sql.DatabaseException;
 import io.muster.world.sql.DatabasePassword;
@@ -85,8 +86,13 @@ final class AccountDatabase implements AutoCloseable
         level = inForce;
     }
 
-    /** Returns the feature level in force. */
-    int level()
+    /** True once the master has accepted this database, which then has all steps of the level in force. */
+    boolean isAccepted()
+    {
+        return level() >= ClusterRules.LEVEL_MIN;
+    }
+
+    private int level()
     {
         return level.getAsInt();
     }

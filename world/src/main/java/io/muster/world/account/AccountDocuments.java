@@ -52,7 +52,7 @@ final class AccountDocuments implements AccountRows
     @Override
     public boolean hasRenamesAndMail()
     {
-        return accounts.hasRenamesAndMail();
+        return true;
     }
 
     @Override

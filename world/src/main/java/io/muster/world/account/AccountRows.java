@@ -59,7 +59,7 @@ interface AccountRows
     {
     }
 
-    /** True if the database has the tables of feature level 6: those of renames and of mail. */
+    /** True if the database has the tables of renames and of mail. Until it is accepted, one of 0.3 has not. */
     boolean hasRenamesAndMail();
 
     /** Returns an account, or null. */

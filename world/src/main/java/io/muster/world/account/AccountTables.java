@@ -1,6 +1,5 @@
 package io.muster.world.account;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.NameKey;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  */
 record AccountTables(Sql sql) implements AccountRows
 {
-    static final Schema.Step RENAMES_AND_MAIL = Schema.Step.from(Capability.RENAMES_AND_MAIL.level(), Schema.Step.of(
+    static final Schema.Step RENAMES_AND_MAIL = Schema.Step.onceAccepted(Schema.Step.of(
         "CREATE TABLE account_renames (account_id bigint PRIMARY KEY, renamed_ms bigint NOT NULL)",
         """
         CREATE TABLE account_codes (account_id bigint NOT NULL, asking_call bigint NOT NULL, hash bytea NOT NULL,

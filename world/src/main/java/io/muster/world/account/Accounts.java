@@ -59,7 +59,7 @@ public final class Accounts implements AutoCloseable
     {
         final NetworkLimit failures =
             new NetworkLimit(settings.networkFailuresMax, RefusalCode.GUESSES_TOO_MANY, clock);
-        providers = new IdentityProviders(settings, failures, () -> outbox.rules().isStrict(), clock, warnings);
+        providers = new IdentityProviders(settings, failures, clock, warnings);
         database = new AccountDatabase(settings, counters, warnings);
         passwords = new Passwords(settings, database, failures, clock, counters);
         revocations = new Revocations(database, outbox, counters, new BanScan(database, outbox, clock));
@@ -112,11 +112,15 @@ public final class Accounts implements AutoCloseable
         database.followLevel(inForce);
     }
 
-    /** Reconnects, and continues revocations and deletions. Its reads also notice an outage while nobody logs in. */
+    /**
+     * Reconnects, and continues revocations and deletions once the master has accepted the database. Its reads also
+     * notice an outage while nobody logs in.
+     */
     CompletableFuture<Void> sweep()
     {
         database.reconnect();
-        return CompletableFuture.allOf(revocations.sendAll(), renames.sendAll(), deletions.finishAll());
+        return !database.isAccepted() ? CompletableFuture.completedFuture(null) :
+            CompletableFuture.allOf(revocations.sendAll(), renames.sendAll(), deletions.finishAll());
     }
 
     /** Returns the id of the database, or 0 until it has been reached. Any thread may call this method. */

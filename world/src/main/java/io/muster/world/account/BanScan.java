@@ -1,6 +1,5 @@
 package io.muster.world.account;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.RestateBanEncoder;
 import io.muster.world.link.Outbox;
 import org.agrona.concurrent.EpochClock;
@@ -10,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Restates all bans of the database to the master, once after each registration. So the master learns the bans from
- * before feature level 6, and those that a restored backup lacks. The commands need no reply: they are lost only with
+ * Restates all bans of the database to the master, once after each registration. So the master learns the bans that
+ * an old log lacks, and those that a restored backup lacks. The commands need no reply: they are lost only with
  * the incarnation, and then the scan starts again.
  */
 final class BanScan
@@ -46,7 +45,7 @@ final class BanScan
     /** Sends the bans of the next accounts, unless earlier commands wait for the link. Only the sweep calls this. */
     CompletableFuture<Void> advance()
     {
-        if (running.isDone() && unsentId == 0 && outbox.rules().has(Capability.SANCTIONS))
+        if (running.isDone() && unsentId == 0)
         {
             if (isWanted.getAndSet(false))
             {

@@ -2,7 +2,6 @@ package io.muster.world.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.muster.codecs.Capability;
 import io.muster.world.couchbase.CouchbaseBucket;
 import io.muster.world.couchbase.CouchbaseDue;
 import io.muster.world.couchbase.CouchbaseIdentity;
@@ -43,13 +42,11 @@ final class CouchbaseAccounts implements AccountBackend
 
     private final CouchbaseBucket bucket;
     private final CouchbaseIdentity identity;
-    private final IntSupplier level;
 
     CouchbaseAccounts(
         final DatabaseUrl url, final Supplier<String> password, final List<String> issuers, final IntSupplier level)
     {
         this.issuers = issuers;
-        this.level = level;
         bucket = new CouchbaseBucket(url, password);
         identity = new CouchbaseIdentity(bucket, url, AccountTables.SCHEMA, level);
         all = new CouchbaseIds(bucket, "accounts", CouchbaseAccounts::partOf);
@@ -67,11 +64,6 @@ final class CouchbaseAccounts implements AccountBackend
     static List<Long> idsAfter(final CouchbaseIds ids, final long id, final int idsMax)
     {
         return ids.from(partOf(id)).filter((it) -> it > id).limit(idsMax).toList();
-    }
-
-    boolean hasRenamesAndMail()
-    {
-        return level.getAsInt() >= Capability.RENAMES_AND_MAIL.level();
     }
 
     @Override

@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Finds the identity that a credential without a password proves: that of a device, an issuer's user or Steam's. */
@@ -26,12 +25,11 @@ final class IdentityProviders implements AutoCloseable
     IdentityProviders(
         final AccountSettings settings,
         final NetworkLimit failures,
-        final BooleanSupplier isStrict,
         final EpochClock clock,
         final Consumer<String> warnings)
     {
         this.failures = failures;
-        issuers = settings.issuers.stream().map((issuer) -> new JwtIssuer(issuer, isStrict, clock, warnings)).toList();
+        issuers = settings.issuers.stream().map((issuer) -> new JwtIssuer(issuer, clock, warnings)).toList();
         steam = settings.steam.appId == 0 ? null : new SteamTickets(settings.steam, clock, warnings);
         refused = new RefusedTokens("a login", clock, warnings);
     }

@@ -1,7 +1,6 @@
 package io.muster.world.account;
 
 import com.nimbusds.jose.JWSAlgorithm;
-import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.node.text.TextFile;
 
@@ -23,8 +22,6 @@ final class IssuerSettings
     final String prefix;
     final String issuer;
     final Set<String> audiences;
-    /** The audiences without {@code master.strict}: also the words of a value without a comma, as in release 0.3. */
-    final Set<String> lenientAudiences;
     final Set<JWSAlgorithm> algorithms;
     /** The accepted values of the header {@code typ}. A token without that header is accepted too. */
     final Set<String> types;
@@ -43,15 +40,7 @@ final class IssuerSettings
         final IssuerPreset preset = PRESETS.getOrDefault(name, NO_PRESET);
         prefix = "accounts.issuer." + name + ".";
         issuer = settings.text(prefix + "issuer", preset.issuer, "the claim iss of its tokens");
-        final String audience = settings.commaSeparated(prefix + "audience", "", "accepted values of the claim aud");
-        audiences = partsOf(",", audience);
-        lenientAudiences =
-            audience.contains(",") ? audiences : partsOf(",", audience + "," + audience.replaceAll("\\s", ","));
-        if (!lenientAudiences.equals(audiences))
-        {
-            settings.warn(ErrorCode.VALUE_DOUBTFUL, prefix + "audience", "each word is an audience too, but only" +
-                " while master.strict is off; separate audiences by commas, or end a single audience with a comma");
-        }
+        audiences = partsOf(",", settings.commaSeparated(prefix + "audience", "", "accepted values of the claim aud"));
         types = partsOf("[,\\s]", settings.commaSeparated(prefix + "types", "JWT",
             "accepted values of the header typ; access tokens have at+jwt"));
         secretFile = settings.file(prefix + "secretFile", "", "file with a shared secret of at least 32 bytes");

@@ -16,7 +16,6 @@ import org.agrona.concurrent.EpochClock;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -34,17 +33,11 @@ final class JwtIssuer implements AutoCloseable
     private final IssuerSettings settings;
     private final ServiceRequests requests;
     private final RefusedTokens refused;
-    private final BooleanSupplier isStrict;
     private final EpochClock clock;
 
-    JwtIssuer(
-        final IssuerSettings settings,
-        final BooleanSupplier isStrict,
-        final EpochClock clock,
-        final Consumer<String> warnings)
+    JwtIssuer(final IssuerSettings settings, final EpochClock clock, final Consumer<String> warnings)
     {
         this.settings = settings;
-        this.isStrict = isStrict;
         this.clock = clock;
         requests = new ServiceRequests("the issuer " + settings.issuer, warnings);
         refused = new RefusedTokens("a token of the issuer " + settings.issuer, clock, warnings);
@@ -104,7 +97,7 @@ final class JwtIssuer implements AutoCloseable
     private void check(final JWTClaimsSet claims)
     {
         final List<String> audiences = claims.getAudience();
-        final Set<String> ours = isStrict.getAsBoolean() ? settings.audiences : settings.lenientAudiences;
+        final Set<String> ours = settings.audiences;
         final boolean isOurParty = claims.getClaim("azp") instanceof String party && ours.contains(party);
         require(audiences.stream().anyMatch(ours::contains) &&
             (ours.containsAll(audiences) || isOurParty), RefusalCode.TOKEN_FOREIGN,

@@ -95,14 +95,10 @@ final class Logins
     /**
      * Returns the name that the services give a visitor, which is empty if its own name stays. The code is NAME_TAKEN
      * if an account has the resulting name.
-     *
-     * @param given empty from a session node of 0.3, which sends only the key.
      */
     CompletableFuture<CheckedText> checkVisitor(final NameKey key, final String given)
     {
-        final CompletableFuture<String> checked = given.isEmpty() ? CompletableFuture.completedFuture(given) :
-            hooks.get().checkName(0, given).thenApply(AccountRefusal::nameOf);
-        return checked.thenCompose((text) ->
+        return hooks.get().checkName(0, given).thenApply(AccountRefusal::nameOf).thenCompose((text) ->
         {
             final CheckedName other = text.equals(given) ? null : LoginRequest.cleaned(text);
             final NameKey used = other == null ? key : new NameKey(other.keyHigh(), other.keyLow());

@@ -1,6 +1,5 @@
 package io.muster.world.account;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.world.link.Caller;
@@ -103,8 +102,7 @@ final class MailedCodes implements AutoCloseable
 
     void requireOn()
     {
-        AccountRefusal.require(
-            mailer.isOn() && database.level() >= Capability.RENAMES_AND_MAIL.level(), RefusalCode.MAIL_UNAVAILABLE);
+        AccountRefusal.require(mailer.isOn(), RefusalCode.MAIL_UNAVAILABLE);
     }
 
     /** Returns no mail for the repeat of a call. */

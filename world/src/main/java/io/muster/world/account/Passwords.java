@@ -1,6 +1,5 @@
 package io.muster.world.account;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
 import io.muster.node.status.Counters;
 import io.muster.world.link.Caller;
@@ -116,11 +115,10 @@ final class Passwords implements AutoCloseable
         return new PasswordHash(settings.hashMemoryKib, settings.hashIterations, 1, salt, new byte[TAG_BYTES]);
     }
 
-    /** Devices compose accents differently. A node of release 0.3 verifies only the bytes that it is given. */
-    private byte[] stored(final byte[] password)
+    /** Devices compose accents differently. */
+    private static byte[] stored(final byte[] password)
     {
-        return database.level() >= Capability.NORMALIZED_PASSWORDS.level() ?
-            inForm(Normalizer.Form.NFC, password) : password;
+        return inForm(Normalizer.Form.NFC, password);
     }
 
     /** Returns the hash of the form of a password that matches, or else that of its composed form. */

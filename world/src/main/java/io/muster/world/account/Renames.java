@@ -1,7 +1,6 @@
 package io.muster.world.account;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RenameUserEncoder;
@@ -56,7 +55,6 @@ final class Renames
         {
             return;
         }
-        AccountRefusal.require(rows.hasRenamesAndMail(), RefusalCode.RENAME_UNAVAILABLE);
         final AccountRow holder = rows.find(new NameKey(name.keyHigh(), name.keyLow()));
         AccountRefusal.require(holder == null || holder.id() == account.id(), RefusalCode.NAME_TAKEN);
         rows.set(account.id(), "name", name.text(), "name_high", name.keyHigh(), "name_low", name.keyLow());
@@ -66,12 +64,7 @@ final class Renames
     /** Sends the commands that have no reply yet. */
     CompletableFuture<Void> sendAll()
     {
-        if (!outbox.rules().has(Capability.RENAMES_AND_MAIL))
-        {
-            return CompletableFuture.completedFuture(null);
-        }
-        // A node learns of the level before the master has accepted its database, which gets no step until then.
-        return database.read((rows) -> !rows.hasRenamesAndMail() ? List.<RenameCommand>of() :
+        return database.read((rows) ->
             rows.renames(COMMANDS_MAX).stream().map((row) -> new RenameCommand(row, clock.time())).toList())
             .thenAccept(this::enqueue);
     }

@@ -2,7 +2,6 @@ package io.muster.world.asset;
 
 import io.muster.codecs.AssetDefinedDecoder;
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.DefineAssetEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.AssetIds;
@@ -34,18 +33,6 @@ public final class Assets
     public Assets(final Outbox outbox)
     {
         this.outbox = outbox;
-    }
-
-    /** True if the feature level has the table. */
-    public boolean isAvailable()
-    {
-        return outbox.rules().has(Capability.ASSETS);
-    }
-
-    /** True if the cluster obeys the table. */
-    public boolean isStrict()
-    {
-        return outbox.rules().isStrict();
     }
 
     /** Reads for each defined asset if it is tradable, in the order of the names. */

@@ -1,6 +1,5 @@
 package io.muster.world.asset;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportBalancesEncoder;
@@ -38,7 +37,7 @@ public record ReportingStore(Store store, Outbox outbox) implements Store
     {
         return store.write(write).thenApply((outcome) ->
         {
-            if (outbox.rules().has(Capability.ASSETS) && Owners.isAccount(write.owner()) && isNews(write, outcome))
+            if (Owners.isAccount(write.owner()) && isNews(write, outcome))
             {
                 report(outbox, write.owner(), outcome.entry());
             }
@@ -89,7 +88,7 @@ public record ReportingStore(Store store, Outbox outbox) implements Store
 
     private boolean mayBeWatched(final List<Change> changes)
     {
-        return outbox.rules().has(Capability.READ_ONLY_COLLECTIONS) && changes.stream().anyMatch((it) ->
+        return changes.stream().anyMatch((it) ->
             it.kind() != ChangeKind.ADD && it.collection() != StoreLimits.RATINGS &&
             !StoreLimits.isInternal(it.collection()));
     }

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class BalancePages
 {
-    /** A page holds all balances of an account of level 6, also with the longest names. */
+    /** A page holds as many balances as a guild may have, also with the longest names. */
     private static final int PAGE_BYTES_MAX = 30_000;
     private static final int ENTRY_BYTES = Long.BYTES + Short.BYTES;
 

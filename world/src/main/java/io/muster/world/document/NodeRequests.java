@@ -1,7 +1,6 @@
 package io.muster.world.document;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.OwnerReadEncoder;
 import io.muster.codecs.OwnerWrittenEncoder;
@@ -150,7 +149,7 @@ public final class NodeRequests
                 readOnly.add(entry.collection());
             }
         }
-        if (packet.fence() != 0 && outbox.rules().has(Capability.SERVICES))
+        if (packet.fence() != 0)
         {
             collections.add(StoreLimits.SERVICES);
         }

@@ -217,7 +217,6 @@ public final class FeedReader
         });
     }
 
-    /** A master below feature level 6 sends no ids of records, and keeps an entry until all earlier ones are done. */
     private void acknowledge()
     {
         final long oldestBefore = unfinished.firstKey();
@@ -231,7 +230,7 @@ public final class FeedReader
 
         for (final OpenEntry step : finished)
         {
-            if (step.entry.number() > doneUpTo && step.recordId > 0)
+            if (step.entry.number() > doneUpTo)
             {
                 outbox.command((buffer, header) -> new AcknowledgeFeedEntryEncoder()
                     .wrapAndApplyHeader(buffer, 0, header).recordId(step.recordId).number(step.entry.number()).limit());

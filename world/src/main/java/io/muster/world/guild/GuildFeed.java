@@ -1,7 +1,6 @@
 package io.muster.world.guild;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.EndGuildTransferEncoder;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildChangedDecoder;
@@ -35,7 +34,7 @@ public final class GuildFeed
 {
     static final Retention AUDIT_RETENTION = new Retention(1_000, TimeUnit.DAYS.toMillis(90));
 
-    /** The time for which a strict deposit waits for the last writes of a game that its player has left. */
+    /** The time for which a deposit waits for the last writes of a game that its player has left. */
     private static final long RELEASE_WAIT_MS = 3_000;
 
     private final Store store;
@@ -47,7 +46,7 @@ public final class GuildFeed
     {
         this.store = store;
         this.outbox = outbox;
-        transfers = new Transfers(store, debts, () -> outbox.rules().has(Capability.ASSETS), warnings);
+        transfers = new Transfers(store, debts, warnings);
         refunds = new Refunds(store, transfers, new Assets(outbox));
     }
 
@@ -89,6 +88,7 @@ public final class GuildFeed
             .thenAccept((outcome) -> failOn(RefusalCode.STORE_AWAY, outcome.code()));
     }
 
+    /** An entry that the master has made below level 8 may lack {@code isStrict}, and keeps its outcome. */
     private CompletableFuture<Void> transfer(final FeedEntry entry, final GuildChangedDecoder change)
     {
         final long guildId = change.guildId();

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.FindGuildRosterEncoder;
 import io.muster.codecs.FindGuildsEncoder;
 import io.muster.codecs.GuildAction;
@@ -160,13 +159,12 @@ public final class GuildOperations
      * Has the master replace the name of a guild, its other texts, or both. An operator may give a reserved name.
      *
      * @param given null to keep the name.
-     * @return as {@link #overrule} does; TEMPLATE_UNKNOWN below feature level 6.
+     * @return as {@link #overrule} does.
      */
     public CompletableFuture<RefusalCode> rename(final long guildId, final String given, final boolean clearsTexts)
     {
         final Optional<CheckedName> name = Optional.ofNullable(given).map(new NameRules(List.of())::check);
-        final RefusalCode code = outbox.rules().has(Capability.RENAMES_AND_MAIL) ?
-            name.map(CheckedName::refusal).orElse(RefusalCode.NONE) : RefusalCode.TEMPLATE_UNKNOWN;
+        final RefusalCode code = name.map(CheckedName::refusal).orElse(RefusalCode.NONE);
         if (code != RefusalCode.NONE)
         {
             return CompletableFuture.completedFuture(code);

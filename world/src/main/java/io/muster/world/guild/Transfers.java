@@ -17,7 +17,6 @@ import io.muster.world.store.Write;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -37,7 +36,6 @@ final class Transfers
     private final Store store;
     private final RepeatedWrites writes;
     private final Debts debts;
-    private final BooleanSupplier hasEscrow;
     private final Consumer<String> warnings;
 
     /**
@@ -63,10 +61,8 @@ final class Transfers
         }
     }
 
-    /** @param hasEscrow false until the cluster is finalized, while the ledger posts to the mint and the sink. */
-    Transfers(final Store store, final Debts debts, final BooleanSupplier hasEscrow, final Consumer<String> warnings)
+    Transfers(final Store store, final Debts debts, final Consumer<String> warnings)
     {
-        this.hasEscrow = hasEscrow;
         this.store = store;
         writes = new RepeatedWrites(store);
         this.debts = debts;
@@ -167,18 +163,14 @@ final class Transfers
     /** @param sign of the amount; 0 for an empty write. */
     private Write step(final Transfer transfer, final long owner, final long number, final int sign)
     {
-        final long delta = sign * transfer.amount;
-        final Change change = hasEscrow.getAsBoolean() ?
-            Change.move(transfer.asset, delta, transfer.reason) : Change.add(transfer.asset, delta, transfer.reason);
+        final Change change = Change.move(transfer.asset, sign * transfer.amount, transfer.reason);
         return new Write(owner, transfer.writer(), number, 0, 0, false, sign == 0 ? List.of() : List.of(change),
             sign < 0 ? transfer.guard : null);
     }
 
     private CompletableFuture<Void> pay(final Transfer transfer, final long accountId, final long writer)
     {
-        final Map<String, Long> amounts = Map.of(transfer.asset, transfer.amount);
-        return hasEscrow.getAsBoolean() ? debts.release(accountId, writer, amounts, transfer.reason, 0) :
-            debts.pay(accountId, writer, amounts, transfer.reason);
+        return debts.release(accountId, writer, Map.of(transfer.asset, transfer.amount), transfer.reason, 0);
     }
 
     private RefusalCode logRejected(final Transfer transfer)

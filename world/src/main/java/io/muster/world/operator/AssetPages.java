@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
 import io.muster.node.error.ErrorCode;
@@ -21,8 +20,7 @@ public record AssetPages(Assets assets)
 
     private ObjectNode list()
     {
-        requireLevel();
-        final ObjectNode page = JsonNodeFactory.instance.objectNode().put("isStrict", assets.isStrict());
+        final ObjectNode page = JsonNodeFactory.instance.objectNode().put("isStrict", true);
         final ArrayNode items = page.putArray("items");
         OperatorPages.await(assets.list())
             .forEach((asset, isTradable) -> items.addObject().put("asset", asset).put("tradable", isTradable));
@@ -34,7 +32,6 @@ public record AssetPages(Assets assets)
         final String asset = arguments.path("asset").asText();
         final boolean isTradable = arguments.path("tradable").asBoolean();
         Holdings.checkAsset(asset);
-        requireLevel();
         final RefusalCode code = OperatorPages.await(assets.define(asset, isTradable));
         if (code != RefusalCode.NONE)
         {
@@ -42,15 +39,6 @@ public record AssetPages(Assets assets)
                 ErrorCode.ASSET_REFUSED.exception(RefusalSentences.of(code)) : OperatorPages.errorOf(code);
         }
         return JsonNodeFactory.instance.objectNode().put("asset", asset).put("tradable", isTradable)
-            .put("isStrict", assets.isStrict()).put("outcome", isTradable ? "tradable" : "not tradable");
-    }
-
-    private void requireLevel()
-    {
-        if (!assets.isAvailable())
-        {
-            throw ErrorCode.ASSET_REFUSED.exception(
-                "tradable assets need feature level " + Capability.ASSETS.level() + "; see ./muster upgrade finalize");
-        }
+            .put("isStrict", true).put("outcome", isTradable ? "tradable" : "not tradable");
     }
 }

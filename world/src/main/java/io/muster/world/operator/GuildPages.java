@@ -102,7 +102,7 @@ public record GuildPages(GuildOperations guilds, Store store, Profiles profiles)
         final ErrorCode error = switch (code)
         {
             case GUILD_UNKNOWN, GUILD_MEMBER_UNKNOWN -> ErrorCode.GUILD_NOT_FOUND;
-            case GUILD_RANK_TOO_LOW, GUILD_MEMBER_BANNED, GUILD_NAME_TAKEN, FEED_FULL, TEMPLATE_UNKNOWN ->
+            case GUILD_RANK_TOO_LOW, GUILD_MEMBER_BANNED, GUILD_NAME_TAKEN, FEED_FULL ->
                 ErrorCode.GUILD_CHANGE_REFUSED;
             case NAME_MALFORMED, NAME_EMPTY, NAME_SYMBOL, NAME_MARKS, NAME_SCRIPTS, NAME_TOO_LONG, NAME_TOO_SHORT ->
                 ErrorCode.OPTION_INVALID;
@@ -111,7 +111,6 @@ public record GuildPages(GuildOperations guilds, Store store, Profiles profiles)
         return error.exception(switch (code)
         {
             case GUILD_RANK_TOO_LOW -> "the account leads the guild already";
-            case TEMPLATE_UNKNOWN -> "this change needs feature level 6; see ./muster upgrade";
             default -> RefusalSentences.of(code) + " (" + code + ")";
         });
     }

@@ -33,15 +33,13 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import static io.muster.codecs.leaderboard.LeaderboardLimits.PAGE_ENTRIES_MAX;
 import static io.muster.node.text.PlainJson.JSON;
 
 /** The commands that read and change leaderboards. The master recognizes a repeated change by its {@code keyHash}. */
-public record LeaderboardPages(
-    LeaderboardReader reader, LeaderboardChanges changes, AccountOperations accounts, BooleanSupplier allowsAnyAsset)
+public record LeaderboardPages(LeaderboardReader reader, LeaderboardChanges changes, AccountOperations accounts)
 {
     /** Below the time for which callers wait, so that they learn the cause. */
     private static final int WAIT_S = 10;
@@ -88,8 +86,7 @@ public record LeaderboardPages(
 
     /**
      * Keeps the parts of the definition that the request does not name. The master does that itself, because another
-     * request may change them meanwhile. Below feature level 6 it takes the parts as they were read here.
-     */
+     * request may change them meanwhile. */
     private ObjectNode put(final JsonNode given)
     {
         final ObjectNode arguments = await(reader.list()).stream().filter((it) -> it.name().equals(nameOf(given)))
@@ -133,11 +130,6 @@ public record LeaderboardPages(
     private String rewardsOf(final String text)
     {
         final SeasonRewards rewards = SeasonRewards.of(text, UnitParser::wholeNumber);
-        if (!allowsAnyAsset.getAsBoolean() && !rewards.equals(rewards.withPlainAssets()))
-        {
-            throw new IllegalArgumentException(
-                "below feature level 6 the asset of a reward has only A-Z a-z 0-9 _ . -; finalize the upgrade first");
-        }
 
         return rewards.text();
     }

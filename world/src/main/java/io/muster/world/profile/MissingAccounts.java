@@ -1,7 +1,6 @@
 package io.muster.world.profile;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.CheckInviteeDecoder;
 import io.muster.codecs.InviteeCheckedEncoder;
 import io.muster.codecs.RefusalCode;
@@ -67,7 +66,7 @@ public final class MissingAccounts
     /** Has the master treat the missing ones of some accounts as deleted. The future fails in an outage. */
     public CompletableFuture<Void> remove(final List<Long> accountIds)
     {
-        return profiles.missingAmong(outbox.rules().has(Capability.CHECKED_ACCOUNTS) ? accountIds : List.of())
+        return profiles.missingAmong(accountIds)
             .thenAccept((missing) -> missing.forEach((id) -> outbox.command((buffer, header) ->
                 new RevokeAccountEncoder().wrapAndApplyHeader(buffer, 0, header).commandId(0).accountId(id)
                     .keyEpoch(Integer.MAX_VALUE).code(RefusalCode.OWNER_DELETED).banUntilMs(0).limit())));
@@ -97,7 +96,7 @@ public final class MissingAccounts
             place = new Place(0, null);
             step = CompletableFuture.completedFuture(place);
         }
-        if (place != null && step.isDone() && outbox.rules().has(Capability.CHECKED_ACCOUNTS) &&
+        if (place != null && step.isDone() &&
             Math.abs(nowNs - stepNs) >= (step.isCompletedExceptionally() ? FAILURE_PAUSE_NS : PAGE_PAUSE_NS))
         {
             stepNs = nowNs;

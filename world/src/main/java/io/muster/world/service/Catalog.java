@@ -1,7 +1,6 @@
 package io.muster.world.service;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ServicesOfferedDecoder;
@@ -54,7 +53,6 @@ final class Catalog
     private List<Boolean> switched = List.of(false, false, false);
     private CompletableFuture<?> access = Futures.DONE;
     private long accessNs;
-    private volatile boolean isAccepted;
     private volatile long release;
 
     /** @param name as in RunCall. */
@@ -81,10 +79,9 @@ final class Catalog
         this.outbox = outbox;
     }
 
-    /** Below feature level 6 there are no services. A node has the level before its store is accepted. */
     boolean isKnown()
     {
-        return methods != null || isAccepted && !outbox.rules().has(Capability.SERVICES);
+        return methods != null;
     }
 
     List<Method> methods()
@@ -158,7 +155,6 @@ final class Catalog
     /** The command of an earlier incarnation may be lost. */
     void onAccepted()
     {
-        isAccepted = true;
         switched = switched.contains(true) ? List.of(false, false, false) : switched;
     }
 

@@ -43,13 +43,8 @@ record Closings(ServiceParts parts, Consumer<String> warnings)
         {
             return Futures.DONE;
         }
-        if (parts.keepsWork())
-        {
-            return parts.inboxes.add(accountId, Task.run(Inboxes.DELETION_ID, parts.nowMs(), hook, "", "null"))
-                .thenCompose((ignored) -> parts.due.visit(accountId));
-        }
-        return parts.lanes.submit(new Request(accountId, hook, "", "null", Request.KEYS, Inboxes.DELETION_ID, null))
-            .thenAccept((reply) -> Futures.require(reply.isAway() ? reply.code() : RefusalCode.NONE));
+        return parts.inboxes.add(accountId, Task.run(Inboxes.DELETION_ID, parts.nowMs(), hook, "", "null"))
+            .thenCompose((ignored) -> parts.due.visit(accountId));
     }
 
     /** Returns the sends and gifts that an owner has not taken, and does its work for others. */

@@ -1,6 +1,5 @@
 package io.muster.world.service;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.EffectKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
@@ -79,8 +78,7 @@ final class Draws
         nowMs = parts.nowMs();
         newKey = request.work() == null ? RunInput.newKey(parts.environment.secrets()) :
             Task.of(request.work()).failure().key();
-        isKeeping = Catalog.Method.isCallable(request.trigger()) && Owners.isAccount(request.owner()) &&
-            parts.outbox.rules().has(Capability.KEPT_DRAWS);
+        isKeeping = Catalog.Method.isCallable(request.trigger()) && Owners.isAccount(request.owner());
     }
 
     /** Begins the choice, after each read of the account. */

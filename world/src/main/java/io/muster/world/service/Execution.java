@@ -163,11 +163,9 @@ final class Execution
 
     private CompletableFuture<Reply> run(final RunInput input)
     {
-        final boolean isGivenUp = ++runs - wants.count() > RUNS_MAX;
-        if (isGivenUp || !input.fits(request.arguments()))
+        if (++runs - wants.count() > RUNS_MAX)
         {
-            return isGivenUp ? keepingDraw(Reply.of(RefusalCode.RATE_LIMITED)) :
-                refuse(RefusalCode.PAYLOAD_TOO_LARGE, "the documents that the call reads are too many or too large");
+            return keepingDraw(Reply.of(RefusalCode.RATE_LIMITED));
         }
         final byte[] key = draws.key();
         final boolean isLate =
@@ -262,8 +260,7 @@ final class Execution
             });
         }
         return code == RefusalCode.STORE_AWAY || code == RefusalCode.OWNER_DELETED ?
-            Futures.of(Reply.of(code)) : refuse(code, code != RefusalCode.PAYLOAD_TOO_LARGE ? "" :
-            "a call changes balances at most " + Commit.ENTRIES_MAX + " times");
+            Futures.of(Reply.of(code)) : refuse(code, "");
     }
 
     /** A call does not read the inbox, which may be long. So an empty commit tests if its work is still there. */
@@ -291,15 +288,12 @@ final class Execution
         {
             parts.faults.report(this, reply, runnerId);
         }
-        if (request.trigger() == Trigger.ACCOUNT_CREATED && request.work() == null && reply.mayPass() &&
-            parts.keepsWork())
+        if (request.trigger() == Trigger.ACCOUNT_CREATED && request.work() == null && reply.mayPass())
         {
             // Each login and each call tries the hook again. As work it also reaches a player who does neither.
             parts.inboxes.add(request.owner(), Task.run(Inboxes.CREATION_ID, timeMs, request.trigger(), "", "null"));
         }
-        // A node of level 6 would let a late hook replace documents.
-        final boolean isUsedUp = request.trigger() == Trigger.ACCOUNT_CREATED && reply.isMisfit() && !parts.keepsWork();
-        if (request.isCheck() || request.list() == null && reply.mayPass() && !isUsedUp)
+        if (request.isCheck() || request.list() == null && reply.mayPass())
         {
             return Futures.of(freeing(reply));
         }

@@ -31,7 +31,7 @@ final class FaultReports
         final Request request = call.request;
         final int nodeId = runnerId > 0 ? runnerId : parts.catalog.anyNode();
         if (request.isCheck() || Catalog.Method.isCallable(request.trigger()) ||
-            request.trigger() == Trigger.ASKED || nodeId == 0 || !parts.keepsWork())
+            request.trigger() == Trigger.ASKED || nodeId == 0)
         {
             return;
         }

@@ -1,6 +1,5 @@
 package io.muster.world.service;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
@@ -39,8 +38,7 @@ record GuildClosings(ServiceParts parts, Closings closings)
     CompletableFuture<Void> settle(final long guildId, final long leaderId)
     {
         final long guild = Owners.ofGuild(guildId);
-        return !parts.outbox.rules().has(Capability.SHARED_OWNERS) ? Futures.DONE :
-            parts.deliveries.commit(Commit.of(guild, Books.touch(Books.CLOSED), Books.touch(Books.FENCE)))
+        return parts.deliveries.commit(Commit.of(guild, Books.touch(Books.CLOSED), Books.touch(Books.FENCE)))
             .thenCompose((ignored) -> parts.store.read(guild, 0, null, Set.of()))
             .thenCompose((state) -> returnDocuments(guild, state, leaderId))
             .thenCompose((ignored) -> Books.readWithInbox(parts.store, guild))

@@ -46,7 +46,7 @@ final class Inboxes
     /** Passes a send to its receiver, or back to its sender if the receiver is deleted. */
     CompletableFuture<?> send(final long sender, final Task send)
     {
-        return add(Books.ownerOf(send.account()), send.as(Task.Sort.RUN, send.id(), parts.keepsWork() ? sender : 0))
+        return add(Books.ownerOf(send.account()), send.as(Task.Sort.RUN, send.id(), sender))
             .thenCompose((isTaken) -> isTaken ? Futures.DONE : giveBack(sender, send.account(), send));
     }
 
@@ -58,7 +58,7 @@ final class Inboxes
     {
         // The owner of a purchase has no methods, and a deleted account needs no hook.
         final boolean hasCalls = Owners.isAccount(sender) || Owners.isShared(sender) || sender == Books.CLUSTER;
-        return !parts.keepsWork() || !hasCalls ? Futures.DONE :
+        return !hasCalls ? Futures.DONE :
             add(sender, work.as(Task.Sort.RETURNED, -work.id(), receiver)).thenApply((ignored) -> null);
     }
 
@@ -76,8 +76,7 @@ final class Inboxes
 
     private CompletableFuture<Boolean> store(final long owner, final Task task)
     {
-        final List<Change> changes = !parts.keepsWork() ? List.of(task.put(parts.nowMs() + Plan.GRACE_MS)) :
-            List.of(task.put(StoreLimits.INBOX, parts.nowMs(), task.key()), alarm(0));
+        final List<Change> changes = List.of(task.put(StoreLimits.INBOX, parts.nowMs(), task.key()), alarm(0));
         return parts.store.commit(new Commit(owner, 0, task.id() == DELETION_ID ? Commit.Reads.NONE : IS_OPEN, changes,
             Request.receiptOf(Request.KEYS, task.id(), new byte[0]), false, false)).thenApply((outcome) ->
             {

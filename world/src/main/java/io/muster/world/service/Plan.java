@@ -144,7 +144,7 @@ final class Plan
         }
         final Task timer = timerOf(effect);
         final boolean arrives = effect.account() == 0 || standings.get(effect.account()).takesMessages();
-        laterIf(arrives || parts.keepsWork() && Parcels.mayCarryGoods(call.request, run),
+        laterIf(arrives || Parcels.mayCarryGoods(call.request, run),
             arrives ? Task.Sort.SEND : Task.Sort.RETURNED, effect, timer.name(), timer.text());
     }
 

@@ -6,7 +6,6 @@ import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Document;
 import io.muster.world.store.OwnerState;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,22 +33,18 @@ final class RunInput
     private final List<Document> documents = new ArrayList<>();
     private final Map<String, Long> amounts;
     private final Set<Long> collections;
-    private final boolean isLarge;
 
     /**
      * @param wanted  the names of documents, for each collection that was read. An empty name stands for all.
      * @param assets  those that the read has named.
-     * @param isLarge true if the cluster has the limits of level 7.
      */
     RunInput(
         final OwnerState state,
         final Map<Long, Set<String>> wanted,
         final Set<String> assets,
-        final List<Document> facts,
-        final boolean isLarge)
+        final List<Document> facts)
     {
         this.state = state;
-        this.isLarge = isLarge;
         collections = wanted.keySet();
         amounts = state.hasAllBalances() ? state.balances() :
             assets.stream().collect(Collectors.toMap((it) -> it, (it) -> state.balances().getOrDefault(it, 0L)));
@@ -93,14 +88,6 @@ final class RunInput
         return some.stream().mapToInt((it) -> ENTRY_BYTES + StoreLimits.NAME_BYTES_MAX + it.contents().length).sum();
     }
 
-    /** True if the message with some arguments can be sent. A game node of level 6 takes no packet in parts. */
-    boolean fits(final String arguments)
-    {
-        return isLarge || bytesOf(documents) + arguments.getBytes(StandardCharsets.UTF_8).length + 1_024 +
-            whole.size() * Long.BYTES + state.balances().size() * (ENTRY_BYTES / 2 + StoreLimits.NAME_BYTES_MAX) <=
-            StoreLimits.MESSAGE_BYTES_MAX;
-    }
-
     static byte[] newKey(final RandomGenerator secrets)
     {
         final byte[] key = new byte[KEY_BYTES];
@@ -111,7 +98,7 @@ final class RunInput
     /** Adds the groups and the data to a message that has its fields. */
     int encode(final RunCallEncoder message, final Request request, final byte[] key)
     {
-        message.resultBytesMax(isLarge ? request.resultBytesMax() : 0)
+        message.resultBytesMax(request.resultBytesMax())
             .lacksBalances(state.hasAllBalances() ? BooleanType.FALSE : BooleanType.TRUE);
         final RunCallEncoder.BalancesEncoder balances = message.balancesCount(amounts.size());
         amounts.forEach((asset, amount) -> balances.next().amount(amount).asset(asset));

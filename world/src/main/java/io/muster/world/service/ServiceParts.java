@@ -1,6 +1,5 @@
 package io.muster.world.service;
 
-import io.muster.codecs.Capability;
 import io.muster.world.debt.Debts;
 import io.muster.world.leaderboard.LeaderboardChanges;
 import io.muster.world.link.Outbox;
@@ -63,12 +62,6 @@ final class ServiceParts
         people = new People(this, profiles);
         reservations = new Reservations(store, environment.clock(), pauses);
         deliveries = new Deliveries(this, debts, scores);
-    }
-
-    /** True if all nodes know inboxes, and the causes of failed work. */
-    boolean keepsWork()
-    {
-        return outbox.rules().has(Capability.WAITING_WORK);
     }
 
     long nowMs()

@@ -6,7 +6,6 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallForEngineDecoder;
 import io.muster.codecs.CallRanDecoder;
 import io.muster.codecs.CallServiceDecoder;
-import io.muster.codecs.Capability;
 import io.muster.codecs.CheckTicketDecoder;
 import io.muster.codecs.CreatedForCallerDecoder;
 import io.muster.codecs.EngineCallEndedEncoder;
@@ -108,17 +107,14 @@ public final class Services
     {
         final int ended = parts.pauses.poll(nowNs);
         parts.runners.poll(nowNs, RunClock.INSTANCE.isStarved());
-        if (isAccepted && parts.outbox.rules().has(Capability.SERVICES))
+        if (isAccepted)
         {
             parts.catalog.poll(nowNs);
-            failedCount = isSearcher && parts.keepsWork() ? parts.failed.poll(nowNs) : 0;
+            failedCount = isSearcher ? parts.failed.poll(nowNs) : 0;
             if (isSearcher)
             {
                 parts.due.poll(nowNs);
                 jobs.poll(nowNs);
-            }
-            if (isSearcher && parts.outbox.rules().has(Capability.SHARED_OWNERS))
-            {
                 refunds.poll(nowNs);
             }
         }
@@ -144,11 +140,6 @@ public final class Services
     /** The game node repeats a call until it has an outcome, so an outage gets no reply. */
     public void on(final CallForEngineDecoder packet)
     {
-        if (!parts.outbox.rules().has(Capability.ENGINE_SERVERS))
-        {
-            // This node has just started, and does not know the feature level yet.
-            return;
-        }
         final int nodeId = packet.nodeId();
         final long requestId = packet.requestId();
         call(Math.max(0, packet.accountId()), packet.method(), packet.arguments(), packet.keyHash())
@@ -195,13 +186,11 @@ public final class Services
 
     private boolean admits(final Caller caller)
     {
-        final RefusalCode code = !parts.outbox.rules().has(Capability.SERVICES) ? RefusalCode.TEMPLATE_UNKNOWN :
-            caller.accountId() <= 0 ? RefusalCode.ACCOUNT_REQUIRED : RefusalCode.NONE;
-        if (code != RefusalCode.NONE)
+        if (caller.accountId() <= 0)
         {
-            parts.outbox.refuse(caller, code);
+            parts.outbox.refuse(caller, RefusalCode.ACCOUNT_REQUIRED);
         }
-        return code == RefusalCode.NONE;
+        return caller.accountId() > 0;
     }
 
     /** A short outage refuses nothing: the player repeats the call, and gets its real outcome. */
@@ -233,14 +222,13 @@ public final class Services
     {
         final Request request =
             new Request(Books.ownerOf(accountId), Trigger.BACKEND, method, arguments, Request.KEYS, keyHash, null);
-        return parts.outbox.rules().has(Capability.SERVICES) ?
-            parts.lanes.submit(request) : Futures.of(Reply.of(RefusalCode.METHOD_UNKNOWN));
+        return parts.lanes.submit(request);
     }
 
     /** Returns the write of a game as the store shall get it. */
     public Write withWork(final Write write)
     {
-        return parts.outbox.rules().has(Capability.SERVICES) ? GameTrades.withWork(write) : write;
+        return GameTrades.withWork(write);
     }
 
     /** Does the work of a write from {@link #withWork} that has just been stored. */

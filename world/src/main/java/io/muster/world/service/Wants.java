@@ -1,6 +1,5 @@
 package io.muster.world.service;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.EffectKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
@@ -39,14 +38,12 @@ final class Wants
     private final ServiceParts parts;
     private final Request request;
     private final String label;
-    private final boolean isLarge;
 
     Wants(final ServiceParts parts, final Request request, final String label)
     {
         this.parts = parts;
         this.request = request;
         this.label = label;
-        isLarge = parts.outbox.rules().has(Capability.LARGE_ACCOUNTS);
     }
 
     /** Reads the input of the next run, with the owner's {@link Books}. The future never fails. */
@@ -58,16 +55,16 @@ final class Wants
         for (int i = 0; i < wanted.size(); i++)
         {
             names.computeIfAbsent(wanted.get(i).collection(), (same) -> new TreeSet<>())
-                .add(isLarge && i >= SINGLE_MAX ? "" : wanted.get(i).name());
+                .add(i >= SINGLE_MAX ? "" : wanted.get(i).name());
         }
         final Set<String> assets = names.remove(Keyword.NONE);
         final Set<Long> withBooks = new HashSet<>(names.keySet());
         withBooks.add(StoreLimits.SERVICES);
         return (draftOrNull != null ? Futures.of(draftOrNull.state()) :
-            parts.store.read(request.owner(), 0, withBooks, isLarge && !assets.contains("") ? assets : null))
+            parts.store.read(request.owner(), 0, withBooks, !assets.contains("") ? assets : null))
             .thenApply((state) -> new RunInput(state, names, assets, Stream.concat(facts.stream(),
             request.factsIn(Books.of(state)).entrySet().stream().map((it) -> factOf(it.getKey(), it.getValue())))
-            .toList(), isLarge));
+            .toList()));
     }
 
     private static Document factOf(final String name, final String text)

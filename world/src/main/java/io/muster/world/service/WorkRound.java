@@ -168,7 +168,7 @@ final class WorkRound
     /** The list of failed work gets its entry first. If that fails, the next attempt follows soon. */
     private CompletableFuture<Void> putOff(final StoredTask work, final Reply reply, final byte[] key, final long dueMs)
     {
-        final boolean isNews = parts.keepsWork() && TaskFailure.isLasting(reply.code()) && !work.hasFailed();
+        final boolean isNews = TaskFailure.isLasting(reply.code()) && !work.hasFailed();
         return (isNews ? parts.failed.add(owner, work.task()) : Futures.of(true)).thenCompose((isListed) ->
         {
             if (!isListed)
@@ -177,7 +177,7 @@ final class WorkRound
             }
             onWaiting(work, reply.code(), dueMs);
             return parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()),
-                work.put(work.task().after(parts.keepsWork() ? failureOf(work, reply, key) : null), dueMs)));
+                work.put(work.task().after(failureOf(work, reply, key)), dueMs)));
         });
     }
 

@@ -1,6 +1,7 @@
 package io.muster.world.sql;
 
 import io.muster.node.error.ErrorCode;
+import io.muster.node.link.ClusterRules;
 
 import java.security.SecureRandom;
 import java.sql.SQLException;
@@ -34,6 +35,12 @@ public record Schema(String name, List<Step> steps)
         default int level()
         {
             return FIRST_LEVEL;
+        }
+
+        /** Returns a step that is applied as soon as the master has accepted the database. */
+        static Step onceAccepted(final Step step)
+        {
+            return from(ClusterRules.LEVEL_MIN, step);
         }
 
         /** Returns a step that is applied only once a feature level is in force. */

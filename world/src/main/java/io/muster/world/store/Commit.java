@@ -29,12 +29,6 @@ public record Commit(
     List<Commit> followers)
 {
     /**
-     * Entries of the ledger that one commit adds while nodes of level 6 may share the store. More are refused with
-     * PAYLOAD_TOO_LARGE. From level 7 on only the effects of a call are limited.
-     */
-    public static final int ENTRIES_MAX = 48;
-
-    /**
      * The reads on which a commit relies.
      *
      * @param documents      with their versions, or {@link StoreLimits#ABSENT}.

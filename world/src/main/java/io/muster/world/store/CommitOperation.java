@@ -1,6 +1,5 @@
 package io.muster.world.store;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.StoreLimits;
@@ -27,15 +26,13 @@ final class CommitOperation extends Operation<CommitOutcome>
     /** Null without a receipt. */
     private final AppendOperation append;
 
-    CommitOperation(final Commit commit, final long holderLostAfterMs, final int level)
+    CommitOperation(final Commit commit, final long holderLostAfterMs)
     {
         super(commit.owner(), Kind.WRITE);
         this.commit = commit;
         this.holderLostAfterMs = holderLostAfterMs;
-        this.level = level;
         changes = commit.chain().flatMap((it) -> it.changes().stream()).toList();
-        formCode = level < Capability.LARGE_ACCOUNTS.level() && commit.entries() > Commit.ENTRIES_MAX ?
-            RefusalCode.PAYLOAD_TOO_LARGE : WriteDraft.checkForm(changes);
+        formCode = WriteDraft.checkForm(changes);
         changed = changes().filter((it) -> it.kind() != ChangeKind.ADD && !StoreLimits.isInternal(it.collection()))
             .map(Change::collection).collect(Collectors.toSet());
         final Commit.Receipt receipt = commit.receipt();
@@ -102,11 +99,11 @@ final class CommitOperation extends Operation<CommitOutcome>
         }
 
         final WriteDraft draft = new WriteDraft(rows, -commit.callId(), nowMs);
-        RefusalCode code = draft.apply(commit.changes(), false, balancesMax(rows));
+        RefusalCode code = draft.apply(commit.changes(), false, balancesMax());
         for (final Commit next : commit.followers())
         {
             code = code != RefusalCode.NONE ?
-                code : draft.next(-next.callId()).apply(next.changes(), false, balancesMax(rows));
+                code : draft.next(-next.callId()).apply(next.changes(), false, balancesMax());
         }
         if (code != RefusalCode.NONE)
         {

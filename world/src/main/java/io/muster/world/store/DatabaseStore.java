@@ -192,13 +192,13 @@ public final class DatabaseStore implements Store
     @Override
     public CompletableFuture<WriteOutcome> write(final Write write)
     {
-        return router.submit(new WriteOperation(write, settings.holderLostAfterMs()).at(level()));
+        return router.submit(new WriteOperation(write, settings.holderLostAfterMs()));
     }
 
     @Override
     public CompletableFuture<CommitOutcome> commit(final Commit commit)
     {
-        return router.submit(new CommitOperation(commit, settings.holderLostAfterMs(), level()));
+        return router.submit(new CommitOperation(commit, settings.holderLostAfterMs()));
     }
 
     @Override
@@ -213,7 +213,7 @@ public final class DatabaseStore implements Store
         final Set<Long> readOnly)
     {
         return router.submit(
-            new ReadOperation(owner, fence, collections, assets, readOnly, settings.holderLostAfterMs()).at(level()));
+            new ReadOperation(owner, fence, collections, assets, readOnly, settings.holderLostAfterMs()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.muster.world.store;
 
-import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import org.agrona.concurrent.EpochClock;
 
@@ -21,7 +20,6 @@ import java.util.function.ToLongFunction;
 public final class MemoryStore implements Store
 {
     private static final long HOLDER_LOST_AFTER_MS = 60_000;
-    private static final int LEVEL = MessageHeaderEncoder.SCHEMA_VERSION;
 
     private final Map<Long, OwnerRows> owners = new TreeMap<>();
     private final Set<Long> rejectedOwners = new HashSet<>();
@@ -81,7 +79,7 @@ public final class MemoryStore implements Store
     /** Returns all balances and documents of an owner at once, also during an outage. */
     public synchronized OwnerState peek(final long owner)
     {
-        return inspect(new ReadOperation(owner, 0, null, null, Set.of(), 0).at(LEVEL));
+        return inspect(new ReadOperation(owner, 0, null, null, Set.of(), 0));
     }
 
     /** Returns the whole ledger of an owner at once, the newest entry first, also during an outage. */
@@ -105,13 +103,13 @@ public final class MemoryStore implements Store
     @Override
     public CompletableFuture<WriteOutcome> write(final Write write)
     {
-        return submit(new WriteOperation(write, holderLostAfterMs).at(LEVEL));
+        return submit(new WriteOperation(write, holderLostAfterMs));
     }
 
     @Override
     public CompletableFuture<CommitOutcome> commit(final Commit commit)
     {
-        return submit(new CommitOperation(commit, holderLostAfterMs, LEVEL));
+        return submit(new CommitOperation(commit, holderLostAfterMs));
     }
 
     @Override
@@ -128,7 +126,7 @@ public final class MemoryStore implements Store
         final long owner, final long fence, final Set<Long> collections, final Set<String> assets,
         final Set<Long> readOnly)
     {
-        return submit(new ReadOperation(owner, fence, collections, assets, readOnly, holderLostAfterMs).at(LEVEL));
+        return submit(new ReadOperation(owner, fence, collections, assets, readOnly, holderLostAfterMs));
     }
 
     @Override

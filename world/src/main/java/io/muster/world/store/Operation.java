@@ -1,6 +1,8 @@
 package io.muster.world.store;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.Owners;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.world.sql.DatabaseException;
 
 import java.util.Locale;
@@ -24,8 +26,6 @@ abstract class Operation<T>
     T result;
     /** Set by a backend instead of applying the operation: the shard to which its row of the owner's slot points. */
     Integer otherShard;
-    /** The feature level in force, for the limits of the owner. */
-    int level;
 
     long queuedNs;
     volatile boolean isStarted;
@@ -65,15 +65,9 @@ abstract class Operation<T>
         reachableSinceMs = shardReachableSinceMs;
     }
 
-    Operation<T> at(final int featureLevel)
+    int balancesMax()
     {
-        level = featureLevel;
-        return this;
-    }
-
-    int balancesMax(final OwnerRows rows)
-    {
-        return rows.head.usage().balancesMax(owner, level);
+        return Owners.guildIdOf(owner) == 0 ? StoreLimits.ACCOUNT_BALANCES_MAX : StoreLimits.OWNER_BALANCES_MAX;
     }
 
     abstract OwnerQuery query();

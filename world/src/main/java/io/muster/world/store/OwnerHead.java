@@ -1,7 +1,5 @@
 package io.muster.world.store;
 
-import io.muster.codecs.Capability;
-import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 
 /**
@@ -29,14 +27,6 @@ record OwnerHead(long version, long entries, Usage usage, Holder holder, boolean
         Usage plus(final int moreDocuments, final int moreBytes, final int moreBalances)
         {
             return new Usage(documents + moreDocuments, bytes + moreBytes, balances + moreBalances);
-        }
-
-        /** An owner above the lower limit proves that the level is raised, also to a node that has not learnt it. */
-        int balancesMax(final long owner, final int level)
-        {
-            return Owners.guildIdOf(owner) == 0 &&
-                (level >= Capability.LARGE_ACCOUNTS.level() || balances > StoreLimits.OWNER_BALANCES_MAX) ?
-                StoreLimits.ACCOUNT_BALANCES_MAX : StoreLimits.OWNER_BALANCES_MAX;
         }
 
         /**

@@ -112,7 +112,7 @@ final class ReadOperation extends Operation<OwnerState>
         (readsAllBalances(rows.head) ? rows.balances.keySet() : assets)
             .forEach((asset) -> balances.computeIfAbsent(asset, rows.balances::get));
         return new OwnerState(RefusalCode.NONE, balances, documents, rows.head.entries(), readsAllBalances(rows.head),
-            balancesMax(rows) - rows.head.usage().balances());
+            balancesMax() - rows.head.usage().balances());
     }
 
     /** True if this load has taken the documents from a holder that never released them. */

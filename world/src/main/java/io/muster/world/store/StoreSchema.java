@@ -1,6 +1,5 @@
 package io.muster.world.store;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.world.SlotTable;
 import io.muster.world.sql.Schema;
 import io.muster.world.sql.Sql;
@@ -14,7 +13,7 @@ import java.util.stream.Collectors;
 final class StoreSchema
 {
     /** Finds the documents of {@link DueNames} by their time. */
-    static final Schema.Step DUE = Schema.Step.from(Capability.SERVICES.level(),
+    static final Schema.Step DUE = Schema.Step.onceAccepted(
         Schema.Step.of("CREATE INDEX store_due ON store_documents (name, owner) WHERE collection = '.muster'"));
 
     static final Schema SCHEMA = new Schema(

@@ -119,7 +119,7 @@ final class WriteOperation extends Operation<WriteOutcome>
         }
         final WriteDraft draft = new WriteDraft(rows, write.instanceId(), nowMs);
         final RefusalCode code = refusal != RefusalCode.NONE ? refusal :
-            draft.apply(write.changes(), Mark.isPlayer(write.writer()), balancesMax(rows));
+            draft.apply(write.changes(), Mark.isPlayer(write.writer()), balancesMax());
         final long version = code == RefusalCode.NONE ? draft.storedVersion() : 0;
         final Mark mark = new Mark(write.writer(), write.number(), digest, code, version, nowMs);
         final OwnerChanges changes =

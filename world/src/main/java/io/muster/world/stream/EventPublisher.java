@@ -1,6 +1,5 @@
 package io.muster.world.stream;
 
-import io.muster.codecs.Capability;
 import io.muster.world.feed.FeedEntry;
 import org.agrona.concurrent.EpochClock;
 
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 
 /**
  * Takes the events of a world node, and hands them to the store in batches and in their order. A batch is repeated
@@ -32,7 +30,6 @@ public final class EventPublisher
     private final EpochClock clock;
     private final Runnable wake;
 
-    private volatile IntSupplier level = () -> 0;
     private Batch open = new Batch();
     private Batch closed = new Batch();
     private CompletableFuture<Void> attempt;
@@ -64,18 +61,6 @@ public final class EventPublisher
         this.source = source;
         this.clock = clock;
         this.wake = wake;
-    }
-
-    /** Sets the source of the feature level in force. */
-    public void followLevel(final IntSupplier inForce)
-    {
-        level = inForce;
-    }
-
-    /** A node of release 0.3 may repeat an event, and gives it an id without a time. */
-    private boolean hasTimedIds()
-    {
-        return level.getAsInt() >= Capability.TIMED_EVENT_IDS.level();
     }
 
     /** True if the node has a sink. */
@@ -114,8 +99,7 @@ public final class EventPublisher
     {
         if (isOn())
         {
-            add(new CloudEvent(MASTER, entry.number(), entry.timeMs(), type, key, type.data(values),
-                hasTimedIds()));
+            add(new CloudEvent(MASTER, entry.number(), entry.timeMs(), type, key, type.data(values), true));
         }
 
         return DONE;
@@ -136,7 +120,7 @@ public final class EventPublisher
     public synchronized CompletableFuture<Void> emitOnce(
         final String ownSource, final long timeMs, final EventType type, final String key, final Object... values)
     {
-        add(new CloudEvent(ownSource, 1, timeMs, type, key, type.data(values), hasTimedIds()));
+        add(new CloudEvent(ownSource, 1, timeMs, type, key, type.data(values), true));
         return stored();
     }
 

@@ -10,12 +10,14 @@ import io.muster.codecs.world.ChatChannels;
 import io.muster.codecs.world.NameKey;
 import io.muster.codecs.world.Owners;
 import io.muster.node.Await;
+import io.muster.node.link.ClusterRules;
 import io.muster.world.account.AccountNode.Answer;
 import io.muster.world.account.AccountNode.Revoked;
 import io.muster.world.chat.Chat;
 import io.muster.world.chat.ChatEntry;
 import io.muster.world.link.Outbox;
 import io.muster.world.profile.Profiles;
+import io.muster.world.sql.Schema;
 import io.muster.world.store.Change;
 import io.muster.world.store.Write;
 import org.junit.jupiter.api.AfterEach;
@@ -261,15 +263,12 @@ abstract class AccountContract
     }
 
     @Test
-    void shouldEndOneOwnTokenOnlyInAStrictCluster()
+    void shouldEndOneOwnToken()
     {
         final Answer phone = expect(NONE, world.signUp("Ada"));
         final Answer desktop = expect(NONE, world.password("Ada", PASSWORD));
         final Answer bob = expect(NONE, world.device("tablet", "Bob"));
-        expect(NONE, world.endToken(phone, phone.token()));
-        expect(NONE, world.token(phone));
 
-        node.becomeStrict();
         expect(NONE, world.endToken(phone, phone.token()));
         expect(NONE, world.endToken(phone, bob.token()));
 
@@ -672,11 +671,20 @@ abstract class AccountContract
     }
 
     @Test
-    void shouldReportNoOutageWhileTheDatabaseLacksTheStepsOfTheLevel()
+    void shouldContinueNoDeletionUntilTheMasterHasAcceptedTheDatabase()
     {
-        node.becomeStrict();
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        node.accounts.followLevel(() -> Schema.FIRST_LEVEL);
+        world.store.setAway(true);
+        operator.delete(ada.accountId()).join();
+        world.store.setAway(false);
+        node.sweep().revocations.clear();
+        world.nowMs.addAndGet(TimeUnit.MINUTES.toMillis(1));
 
-        assertEquals(List.of(), node.sweep().sweep().warnings);
+        assertEquals(0, node.sweep().sweep().revocations.size());
+
+        node.accounts.followLevel(() -> ClusterRules.LEVEL_MIN);
+        assertEquals(ada.accountId(), node.sweep().sweep().revocations.element().accountId());
     }
 
     @Test
@@ -684,8 +692,6 @@ abstract class AccountContract
     {
         final Answer guest = expect(NONE, world.device("phone", ""));
         expect(NONE, world.signUp("Bob"));
-        expect(RefusalCode.RENAME_UNAVAILABLE, world.link(guest, NAME, "Ada", PASSWORD));
-        node.finalizeUpgrade();
         expect(NAME_TAKEN, world.link(guest, NAME, "BOB", PASSWORD));
         assertEquals(1, expect(NONE, world.describe(guest)).credentials().size());
 
@@ -699,7 +705,6 @@ abstract class AccountContract
     @Test
     void shouldUndoNoRenameAndNoUnlinkByTheLateRepeatOfALink()
     {
-        node.finalizeUpgrade();
         final Answer guest = expect(NONE, world.device("phone", ""));
         final Outbox.Encoding link = world.link(guest, NAME, "Ada", PASSWORD);
         expect(NONE, world.unlink(guest,
@@ -715,14 +720,13 @@ abstract class AccountContract
     @Test
     void shouldSendANewNameAtOnceAndFinallyFromAnyNode()
     {
-        node.finalizeUpgrade();
         expect(NONE, world.rename(expect(NONE, world.signUp("Ada")), "ADA"));
         assertEquals("ADA FALSE", node.confirmRename());
         assertEquals(0, node.sweep().renames.size());
 
         node.close();
         world.nowMs.addAndGet(Renames.SETTLE_MS);
-        node = world.start().finalizeUpgrade();
+        node = world.start();
 
         assertEquals("ADA TRUE", node.confirmRename());
         while (world.count("account_renames") > 0)
@@ -734,7 +738,6 @@ abstract class AccountContract
     @Test
     void shouldEmitEachStepOfALifeOnceAndTheDeletionAfterTheErasure()
     {
-        node.finalizeUpgrade();
         expect(NONE, world.device("phone", "Ada"));
         final Answer ada = expect(NONE, world.device("phone", "Ada"));
         Stream.of(1, 2).forEach((attempt) -> expect(NONE, world.rename(ada, "Byron")));
@@ -811,7 +814,7 @@ abstract class AccountContract
     @Test
     void shouldResetAPasswordOnceByTheMailedCodeAndEndAllTokens()
     {
-        node = world.start("mail.url", "print").finalizeUpgrade();
+        node = world.start("mail.url", "print");
         final Answer ada = expect(NONE, world.login(EMAIL, true, "Ada", "ada@example.org", PASSWORD));
         expect(RefusalCode.MAIL_SENT, world.forgot(" ADA@example.org"));
         final String code = mailedCode(1);
@@ -832,7 +835,7 @@ abstract class AccountContract
     @Test
     void shouldLockOutTheDevicesOfAnAccountAfterAReset()
     {
-        node = world.start("mail.url", "print").finalizeUpgrade();
+        node = world.start("mail.url", "print");
         final Answer guest = expect(NONE, world.device("phone", "Ada"));
         expect(NONE, world.link(guest, EMAIL, "ada@example.org", PASSWORD));
         expect(RefusalCode.MAIL_SENT, world.forgot("ada@example.org"));
@@ -845,7 +848,7 @@ abstract class AccountContract
     @Test
     void shouldVerifyOnlyTheAddressToWhichTheCodeWasMailed()
     {
-        node = world.start("mail.url", "print").finalizeUpgrade();
+        node = world.start("mail.url", "print");
         final Answer ada = expect(NONE, world.device("phone", "Ada"));
         final Answer linked = expect(NONE, world.link(ada, EMAIL, "ada@example.org", PASSWORD));
         expect(NONE, world.verify(ada, null));
@@ -867,15 +870,11 @@ abstract class AccountContract
         final String composed = "cr\u00E8me br\u00FBl\u00E9e 77";
         final String decomposed = Normalizer.normalize(composed, Normalizer.Form.NFD);
         final String mixed = "cre\u0300me br\u00FBl\u00E9e 77";
-        // Before feature level 6 a hash is that of the given bytes, as in release 0.3.
         expect(NONE, world.login(NAME, true, "Ada", "", decomposed));
-        expect(NONE, world.login(NAME, true, "Bob", "", mixed));
-        node.finalizeUpgrade();
         expect(NONE, world.login(NAME, true, "Eve", "", mixed));
 
         List.of("Ada", "Eve").forEach((name) ->
             List.of(composed, decomposed, mixed).forEach((form) -> expect(NONE, world.password(name, form))));
-        expect(NONE, world.password("Bob", mixed));
         expect(RefusalCode.CREDENTIAL_WRONG, world.password("Ada", "creme brulee 77"));
     }
 

@@ -7,7 +7,6 @@ import io.muster.codecs.AuthenticateEncoder;
 import io.muster.codecs.AuthenticatedDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedDecoder;
-import io.muster.codecs.Capability;
 import io.muster.codecs.CheckNameEncoder;
 import io.muster.codecs.CredentialConfirmedDecoder;
 import io.muster.codecs.CredentialKind;
@@ -119,6 +118,7 @@ final class AccountNode implements WorldBackend, EventIntake
         accounts = new Accounts(accountSettings, store, outbox, publisher, counters, clock, warnings::add);
         agent = new WorldAgent(41, () -> 0, (listener) -> this, () -> new DatabaseIds(0, 0, 0, 0), outbox,
             new WorldFeatures(outbox, store, accounts.messages()), counters);
+        accounts.followLevel(() -> ClusterRules.LEVEL_MIN);
         event((buffer, encoder) ->
         {
             final SlotsChangedEncoder slots = new SlotsChangedEncoder().wrapAndApplyHeader(buffer, 0, encoder);
@@ -133,18 +133,6 @@ final class AccountNode implements WorldBackend, EventIntake
         accounts.sweep().exceptionally((away) -> null).orTimeout(HANG_S, TimeUnit.SECONDS).join();
         agent.doWork();
         return this;
-    }
-
-    AccountNode finalizeUpgrade()
-    {
-        accounts.followLevel(() -> Capability.RENAMES_AND_MAIL.level());
-        agent.onRules(new ClusterRules(Capability.RENAMES_AND_MAIL.level(), false));
-        return sweep();
-    }
-
-    void becomeStrict()
-    {
-        agent.onRules(new ClusterRules(Capability.STRICT_RULES.level(), true));
     }
 
     /** Confirms the next RenameUser, and returns its name and whether it is final. */

@@ -127,7 +127,7 @@ class CouchbaseAccountsIT extends AccountContract
             return world.count("account_revocations") == 0;
         });
 
-        assertEquals(List.of(List.of(ada, Long.MAX_VALUE)), world.start().finalizeUpgrade().sweep().bans);
+        assertEquals(List.of(List.of(ada, Long.MAX_VALUE)), world.start().sweep().bans);
     }
 
     @Test

@@ -179,22 +179,16 @@ class ExternalLoginsTest
     }
 
     @Test
-    void shouldAlsoSeparateAudiencesAtSpacesUnlessTheClusterIsStrict() throws Exception
+    void shouldNotSeparateAudiencesAtSpaces() throws Exception
     {
         startWithIssuer("studio", "issuer", url, "secretFile", file(SECRET), "audience", "web game");
-        expect(NONE, mac(claims().audience("web")));
-        expect(NONE, mac(claims().audience(List.of("game", "another")).claim("azp", "web")));
-        expect(NONE, mac(claims().audience("web game")));
-        expect(TOKEN_FOREIGN, mac(claims().audience("another")));
-
-        node.becomeStrict();
 
         expect(NONE, mac(claims().audience("web game")));
         expect(TOKEN_FOREIGN, mac(claims().audience("web")));
     }
 
     @Test
-    void shouldSeparateAudiencesOnlyAtCommasIfThereAreAny() throws Exception
+    void shouldSeparateAudiencesAtCommas() throws Exception
     {
         for (final String audience : List.of("web, My Game", "My Game,"))
         {

@@ -206,8 +206,7 @@ class MailTest
     {
         try (ServerSocket relay = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
         {
-            node = world.start("mail.url", "smtp://127.0.0.1:" + relay.getLocalPort(), "mail.from", ADA)
-                .finalizeUpgrade();
+            node = world.start("mail.url", "smtp://127.0.0.1:" + relay.getLocalPort(), "mail.from", ADA);
             expect(NONE, world.verify(expect(NONE, world.login(EMAIL, true, "", ADA, PASSWORD)), null));
 
             try (Socket socket = relay.accept(); Scanner lines = new Scanner(socket.getInputStream()))
@@ -232,7 +231,7 @@ class MailTest
     {
         node = world.start("mail.url", "print");
         expect(RefusalCode.MAIL_UNAVAILABLE, world.forgot(ADA));
-        node = world.start().finalizeUpgrade();
+        node = world.start();
         expect(RefusalCode.MAIL_UNAVAILABLE, world.reset(ADA, "BBBBB-BBBBB", NEW_PASSWORD));
 
         assertFalse(assertThrows(CodedException.class, () -> world.start("mail.url", "smtp://ada:hunter2@example.org"))
@@ -244,8 +243,7 @@ class MailTest
         node = world.start(Stream.concat(Stream.of(
             "mail.url", "smtps://game%40example.com@127.0.0.1:" + server.getSmtps().getPort(),
             "mail.passwordFile", file("secret"), "mail.trustFile", certificate.toString(),
-            "mail.from", "Tavern <no-reply@example.com>"), Stream.of(settings)).toArray(String[]::new))
-            .finalizeUpgrade();
+            "mail.from", "Tavern <no-reply@example.com>"), Stream.of(settings)).toArray(String[]::new));
     }
 
     private String file(final String text)

@@ -5,6 +5,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.world.account.AccountNode.Answer;
 import org.junit.jupiter.api.Test;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -16,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 abstract class SqlAccountContract extends AccountContract
 {
     @Test
-    void shouldRestateEachBanInForceOnceFromLevelSixOn()
+    void shouldRestateEachBanInForceOnce()
     {
         world.sql((sql) ->
         {
@@ -28,11 +29,24 @@ abstract class SqlAccountContract extends AccountContract
 
             return null;
         });
-        assertEquals(List.of(), node.sweep().bans);
 
-        node.finalizeUpgrade();
+        node.close();
+        node = world.start();
         assertEquals(LongStream.rangeClosed(2, BanScan.BANS_MAX + 2).boxed().toList(),
             node.sweep().sweep().sweep().bans.stream().map((it) -> it.get(0)).toList());
+    }
+
+    /** Release 0.3 has hashed the given bytes, in whatever form they were. */
+    @Test
+    void shouldAcceptThePasswordOfAHashThatIsNotNormalized()
+    {
+        final String mixed = "cre\u0300me br\u00FBl\u00E9e 77";
+        final long bob = expect(NONE, world.signUp("Bob")).accountId();
+        final PasswordHash hash =
+            new PasswordHash(8, 1, 1, new byte[16], new byte[32]).with(mixed.getBytes(StandardCharsets.UTF_8));
+        world.sql((sql) -> sql.update("UPDATE accounts SET password = ? WHERE id = ?", hash.toPhc(), bob));
+
+        expect(NONE, world.password("Bob", mixed));
     }
 
     @Test
@@ -40,7 +54,7 @@ abstract class SqlAccountContract extends AccountContract
     {
         final long ada = expect(NONE, world.device("phone", "Ada")).accountId();
         final long bob = expect(NONE, world.device("tablet", "Bob")).accountId();
-        node.finalizeUpgrade().sweep();
+        node.sweep();
         world.sql((sql) -> sql.update("UPDATE accounts SET ban_until_ms = ? WHERE id = ?", Long.MAX_VALUE, ada));
 
         LongStream.of(bob, ada, 404).forEach((id) -> node.accounts.messages().restateBan(id).join());

@@ -1,7 +1,6 @@
 package io.muster.world.guild;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.EndGuildTransferDecoder;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildChangedEncoder;
@@ -10,7 +9,6 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
-import io.muster.node.link.ClusterRules;
 import io.muster.world.debt.Debts;
 import io.muster.world.feed.FeedEntry;
 import io.muster.world.link.Outbox;
@@ -74,15 +72,13 @@ class GuildFeedTest
     }
 
     @Test
-    void shouldPostToTheEscrowOnceTheClusterIsFinalized()
+    void shouldPostToTheEscrow()
     {
         give(ADA, 100);
         finish(entry(1, GuildAction.DEPOSIT, 10));
-        outbox.rules(new ClusterRules(Capability.ASSETS.level(), false));
-        finish(entry(2, GuildAction.DEPOSIT, 10));
 
-        assertEquals(List.of("escrow", "sink"),
-            store.ledger(ADA, Long.MAX_VALUE, 2).join().stream().map(LedgerEntry::counterAccount).toList());
+        assertEquals(List.of("escrow"),
+            store.ledger(ADA, Long.MAX_VALUE, 1).join().stream().map(LedgerEntry::counterAccount).toList());
     }
 
     @Test

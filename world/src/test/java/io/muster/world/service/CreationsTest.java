@@ -1,7 +1,6 @@
 package io.muster.world.service;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.CreateForCallerDecoder;
 import io.muster.codecs.CreatedForCallerDecoder;
 import io.muster.codecs.CreatedForCallerEncoder;
@@ -9,7 +8,6 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.node.link.ClusterRules;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.SentMessages;
 import io.muster.world.store.Change;
@@ -104,10 +102,8 @@ class CreationsTest
 
     private ServiceParts node()
     {
-        final ServiceParts parts = new ServiceParts(store, new Outbox(() -> {}), null, null, null, null,
+        return new ServiceParts(store, new Outbox(() -> {}), null, null, null, null,
             new ServiceEnvironment(1, () -> NOW_MS, new Random(1)));
-        parts.outbox.rules(new ClusterRules(Capability.GROUP_TRAVEL.level(), false));
-        return parts;
     }
 
     private static void reply(final ServiceParts to, final BooleanType isDone, final RefusalCode code)

@@ -1,13 +1,9 @@
 package io.muster.world.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.codecs.Capability;
 import io.muster.codecs.Trigger;
-import io.muster.codecs.world.StoreLimits;
-import io.muster.node.link.ClusterRules;
 import io.muster.world.link.Outbox;
 import io.muster.world.store.Commit;
-import io.muster.world.store.Document;
 import io.muster.world.store.MemoryStore;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +15,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Work without a method, over times that are too long for the simulation. */
@@ -37,7 +32,6 @@ class WaitingWorkTest
     /** The catalog loads its empty list of methods in two cycles. */
     WaitingWorkTest()
     {
-        parts.outbox.rules(new ClusterRules(Capability.WAITING_WORK.level(), false));
         parts.catalog.poll(1);
         parts.catalog.poll(2);
     }
@@ -90,22 +84,6 @@ class WaitingWorkTest
         final JsonNode page = work.failed(0, 2).join();
         assertEquals(List.of("9", "299"), page.findValuesAsText("accountId"));
         assertEquals(List.of("300"), work.failed(page.get("next").asLong(), 2).join().findValuesAsText("accountId"));
-    }
-
-    @Test
-    void shouldStoreTheReleasedFormatUntilTheLevelRises()
-    {
-        parts.outbox.rules(new ClusterRules(Capability.SERVICES.level(), false));
-        add(ADA, 5, Trigger.LOGGED_IN);
-        assertEquals(List.of(ADA), store.owners());
-        final Document stored = store.peek(ADA).documents().get(0);
-        assertEquals(StoreLimits.SERVICES, stored.collection());
-        assertFalse(Task.read(stored.contents(), JsonNode.class).has("failure"));
-
-        parts.outbox.rules(new ClusterRules(Capability.WAITING_WORK.level(), false));
-        add(ADA, 5, Trigger.LOGGED_IN);
-        store.dueOwners(nowMs.addAndGet(DAY_MS), 9).join().forEach(parts.due::visit);
-        assertEquals(List.of("failed"), work.of(ADA, 0, 9).join().findValuesAsText("state"));
     }
 
     private void add(final long owner, final long id, final Trigger hook)

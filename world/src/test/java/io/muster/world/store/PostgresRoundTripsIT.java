@@ -61,7 +61,7 @@ class PostgresRoundTripsIT
         final Commit commit = Commit.of(1, Change.add("coins", 1, "shop"), Change.add("hat", 1, "shop"),
             Change.put(HISTORY, "all", StoreLimits.ANY_VERSION, new byte[]{ 1 }));
         return new CommitOperation(commit.with(new Commit.Receipt(
-            "calls", new Retention(2, Retention.FOR_EVER), new NewEntry(id, new byte[1]))), 1, Schema.FIRST_LEVEL);
+            "calls", new Retention(2, Retention.FOR_EVER), new NewEntry(id, new byte[1]))), 1);
     }
 
     /** Returns the fewest of several runs, since the pool tests a connection that has rested. */

@@ -1,6 +1,5 @@
 package io.muster.world.store;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteResult;
 import io.muster.codecs.world.SlotTable;
@@ -119,16 +118,12 @@ abstract class SqlStoreContract extends StoreContract
     }
 
     @Test
-    void shouldLetAnAccountGrowOnlyWithItsLevelAndMoveItToAnotherShard()
+    void shouldLetAnAccountGrowAndMoveItToAnotherShard()
     {
         final DatabaseStore node = node(newDatabase());
         final long last = LongStream.iterate(1, (it) -> it + 1)
             .filter((it) -> SlotTable.slotOf(it) == SlotTable.SLOTS - 1).findFirst().orElseThrow();
-        IntStream.range(0, 16).forEach((i) -> node.commit(Commit.of(last, kinds(32 * i, 32 * i + 32))).join());
-        assertEquals(RefusalCode.OWNER_FULL, node.commit(Commit.of(last, kinds(512, 513))).join().code());
-        assertEquals(RefusalCode.PAYLOAD_TOO_LARGE, node.commit(Commit.of(last, kinds(0, 49))).join().code());
-        node.followLevel(Capability.LARGE_ACCOUNTS::level);
-        node.commit(Commit.of(last, kinds(512, 5_000))).join();
+        node.commit(Commit.of(last, kinds(0, 5_000))).join();
 
         addAndMove(node, newShard());
 

@@ -1,6 +1,5 @@
 package io.muster.world.store;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
@@ -9,6 +8,7 @@ import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.ServiceCalls;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.codecs.world.Writers;
+import io.muster.node.link.ClusterRules;
 import io.muster.node.status.Counters;
 import io.muster.world.sql.DatabaseUrl;
 import org.agrona.CloseHelper;
@@ -440,7 +440,6 @@ abstract class StoreContract
     @Test
     void shouldKeepThousandsOfBalancesAndReadOnlyThoseThatAreNamed()
     {
-        raiseLevel();
         final int most = StoreLimits.ACCOUNT_BALANCES_MAX;
         for (int from = 0; from < most; from += 1_024)
         {
@@ -468,12 +467,6 @@ abstract class StoreContract
         assertEquals(List.of(), otherNode.find(new ListKey(owner, "calls"), 7).join().entries());
     }
 
-    private void raiseLevel()
-    {
-        Stream.of(store, otherNode).filter(DatabaseStore.class::isInstance)
-            .forEach((node) -> ((DatabaseStore)node).followLevel(Capability.LARGE_ACCOUNTS::level));
-    }
-
     private RefusalCode grantKinds(final long to, final int first, final int end)
     {
         return store.commit(Commit.of(to, kinds(first, end))).join().code();
@@ -487,7 +480,6 @@ abstract class StoreContract
     @Test
     void shouldLimitTheDocumentsAndBalancesOfAnOwner()
     {
-        raiseLevel();
         grantKinds(owner, StoreLimits.OWNER_BALANCES_MAX, StoreLimits.ACCOUNT_BALANCES_MAX);
         final List<Change> changes = Stream.concat(
             IntStream.range(0, StoreLimits.OWNER_DOCUMENTS_MAX).mapToObj((i) -> put("d" + i, ABSENT, "")),
@@ -751,7 +743,7 @@ abstract class StoreContract
     void shouldFindAnOwnerFromTheTimeOfItsWorkUntilItIsDone()
     {
         Stream.of(store, otherNode).filter(DatabaseStore.class::isInstance)
-            .forEach((node) -> ((DatabaseStore)node).followLevel(() -> Capability.SERVICES.level()));
+            .forEach((node) -> ((DatabaseStore)node).followLevel(() -> ClusterRules.LEVEL_MIN));
         final long dueMs = nowMs.get() + 5_000;
         final String name = DueNames.of(dueMs, "timer");
         assertEquals(RefusalCode.NONE, store.commit(
