@@ -130,9 +130,8 @@ final class OperationCalls
 
     private static Operation requireSame(final Operation known, final ApiRequest request, final String parameters)
     {
-        // Below feature level 5 the change of a queue is recorded as that of a setting.
         final String kind = request.body().path("kind").asText();
-        if (!List.of((kind.equals("change-queue") ? "queue-setting" : kind).split("-")).contains(known.kind()) ||
+        if (!List.of(kind.split("-")).contains(known.kind()) ||
             !known.text("parameters").replaceFirst(ROLL_PLAN, "").replaceFirst(VIA, "")
                 .equals(parameters.replaceFirst(VIA, "")))
         {

@@ -324,7 +324,7 @@ paths:
               stop: {value: {kind: stop, target: game-2, graceMs: 600000}}
               restart: {value: {kind: restart, target: master-1}}
               replace: {value: {kind: replace, target: game-1, by: game-2}}
-              roll: {value: {kind: roll, target: all, build: 0.4.0}}
+              roll: {value: {kind: roll, target: all, build: 0.6.0}}
               drill: {value: {kind: drill, target: master-1}}
               promote: {value: {kind: promote, target: master-0, expectTerm: 4}}
               demote: {value: {kind: demote}}
@@ -338,7 +338,7 @@ paths:
               pause-queue: {value: {kind: change-queue, target: arena, state: paused}}
               split-range: {value: {kind: change-queue, target: connect-four, splitAt: 1500}}
               replace-ranges: {value: {kind: replace-ranges, target: match-1, by: match-2}}
-              finalize: {value: {kind: finalize, target: 0.2.0}}
+              finalize: {value: {kind: finalize, target: 0.6.0}}
               deploy: {value: {kind: deploy, target: 3k8f0d2m7q1x, share: 10}}
               rollback: {value: {kind: rollback}}
       responses:
@@ -682,7 +682,7 @@ paths:
           required: true
           description: The version that all processes run.
           schema: {type: string, maxLength: 64}
-          example: 0.2.0
+          example: 0.6.0
         - name: withoutBackup
           in: query
           description: As for the operation.
@@ -1993,7 +1993,7 @@ paths:
   /v1/assets/define:
     post:
       operationId: putAsset
-      summary: Decides if players may move an asset under `master.strict`.
+      summary: Decides if players may move an asset  through a guild.
       x-role: admin
       x-world-call: {name: ASSET_PUT, page: /assets/put, audit: CHANGE_SETTING}
       parameters:
@@ -2540,7 +2540,7 @@ components:
         nodes: {type: integer, format: int64}
         users: {type: integer, format: int64}
         instances: {type: integer, format: int64}
-        strictNotice: {type: string}
+        strictNotice: {type: string, deprecated: true, description: Never present.}
         fillingTables: {type: array, items: {$ref: "#/components/schemas/FillingTable"}}
         masters: {type: integer, format: int64}
         mastersUp: {type: integer, format: int64}
@@ -2789,7 +2789,7 @@ components:
         leader: {type: [string, "null"]}
         term: {type: integer, format: int64}
         failureTolerance: {type: integer, format: int64}
-        strictNotice: {type: [string, "null"]}
+        strictNotice: {type: [string, "null"], deprecated: true, description: Never present.}
         rates: {$ref: "#/components/schemas/Rates"}
         processes: {type: array, items: {$ref: "#/components/schemas/MonitoredProcess"}}
         operations: {type: array, items: {$ref: "#/components/schemas/Operation"}}
@@ -3634,7 +3634,7 @@ components:
       description: The defined assets.
       required: [items]
       properties:
-        isStrict: {type: boolean}
+        isStrict: {type: boolean, deprecated: true, description: Always true.}
         items: {type: array, items: {$ref: "#/components/schemas/Asset"}}
     Asset:
       type: object
@@ -3642,7 +3642,7 @@ components:
       properties:
         asset: {type: string}
         tradable: {type: boolean}
-        isStrict: {type: boolean}
+        isStrict: {type: boolean, deprecated: true, description: Always true.}
         outcome: {type: string}
         operation: {type: string}
     Guild:

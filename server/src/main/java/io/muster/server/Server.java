@@ -297,13 +297,13 @@ public final class Server implements Node
         return session.versions();
     }
 
-    /** True if each node is ready for work, or waits for {@code upgrade finalize}. */
+    /** True if each node is ready for work. */
     public boolean isReady()
     {
         final StartingNode gameNode = game;
         return gameNode != null && gameNode.hasStarted() && nodes.stream().allMatch(StartingNode::hasStarted) &&
             Stream.of(ProcessKind.values()).map(this::node)
-            .allMatch((node) -> cluster.probe(node, "/readyz") || cluster.waitsForUpgrade(node));
+            .allMatch((node) -> cluster.probe(node, "/readyz"));
     }
 
     /** Returns the nodes of all servers, once the directory is open. */

@@ -30,7 +30,6 @@ final class ServerSettings
 {
     /** Limits for a game of some thousand players at a time, and buffers to match. Tables grow with their contents. */
     private static final Map<String, String> DEFAULTS = Map.ofEntries(
-        Map.entry("master.strict", "true"),
         Map.entry("master.usersMax", "50000"),
         Map.entry("master.instancesMax", "20000"),
         Map.entry("master.standbysMax", "20000"),

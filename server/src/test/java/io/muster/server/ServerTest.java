@@ -80,7 +80,7 @@ class ServerTest
     }
 
     @Test
-    void shouldBeStrictAndKeepAllButThePublicPortOnLoopback()
+    void shouldKeepAllButThePublicPortOnLoopback()
     {
         final Settings settings =
             settingsOf("session.host=0.0.0.0", "session.playerHost=play.example.com", "session.plainAllowed=true");
@@ -90,7 +90,6 @@ class ServerTest
             assertEquals("ws://play.example.com:" + ports.port(34) + "/", server.url());
         }
 
-        assertTrue(settings.toText().contains("master.strict = true"));
         assertEquals(List.of("session.host", "session.playerHost"), settings.describe().stream()
             .filter((it) -> it.name().matches(".*[hH]ost") && !it.value().matches("127.0.0.1|"))
             .map(SettingDescription::name).toList());

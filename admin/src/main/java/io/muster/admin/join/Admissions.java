@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.Caller;
 import io.muster.admin.join.JoinTokens.IssuedToken;
-import io.muster.codecs.Capability;
 import io.muster.codecs.OperationKind;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -123,16 +122,11 @@ public final class Admissions
         }
     }
 
-    /** Returns the id of the cluster's history. Refuses a cluster whose masters do not know regions yet. */
+    /** Returns the id of the cluster's history. */
     private static String idOf(final LocalCluster cluster)
     {
         final NodeStatus leader = cluster.leader().flatMap(cluster::status)
             .orElseThrow(() -> ErrorCode.NOBODY_LEADS.exception("no master leads"));
-        if (leader.number(NodeStatus.FEATURE_LEVEL) < Capability.REGIONS.level())
-        {
-            throw ErrorCode.JOIN_REFUSED.exception(
-                "the upgrade to release 0.5 is not finalized; ./muster upgrade status shows the next step");
-        }
 
         return Long.toHexString(leader.number("history_id"));
     }

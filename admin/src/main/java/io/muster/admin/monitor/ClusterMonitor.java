@@ -12,7 +12,6 @@ import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
-import io.muster.operations.report.StrictNotice;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -185,8 +184,6 @@ public final class ClusterMonitor implements AutoCloseable
         final ObjectNode json = JSON.createObjectNode().put("timeMs", now.timeMs()).put("position", now.position())
             .put("replica", now.newest().name()).put("leader", now.leader().map(ProcessReading::name).orElse(null))
             .put("term", now.newest().number(NodeStatus.TERM)).put("failureTolerance", now.failureTolerance());
-        StrictNotice.of(now.newest().number(NodeStatus.FEATURE_LEVEL), now.newest().number(NodeStatus.STRICT))
-            .ifPresent((notice) -> json.put(StrictNotice.FIELD, notice));
         final ObjectNode rates = json.putObject("rates");
         RateSample.NAMES.forEach((name) -> rates.put(name, sample.rounded(name)));
         json.putArray("processes").addAll(now.processes().stream().map(now::toJson).toList());

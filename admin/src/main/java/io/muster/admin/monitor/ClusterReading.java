@@ -2,7 +2,6 @@ package io.muster.admin.monitor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.operations.local.NodeStatus;
-import io.muster.operations.local.ProcessKind;
 import io.muster.operations.operate.Operation;
 
 import java.util.Collections;
@@ -71,18 +70,6 @@ record ClusterReading(
         return newest().number(NodeStatus.POSITION);
     }
 
-    /** True if a node runs, but the masters refuse its kind until the feature level is raised. */
-    boolean waitsForUpgrade(final ProcessReading node)
-    {
-        return !node.isDown() && isBeforeLevelOf(node);
-    }
-
-    boolean isBeforeLevelOf(final ProcessReading node)
-    {
-        return ProcessKind.ofWord(node.kind())
-            .filter((kind) -> kind.waitsAt(newest().number(NodeStatus.FEATURE_LEVEL))).isPresent();
-    }
-
     long lagBytes(final ProcessReading master)
     {
         return position() - master.number(NodeStatus.POSITION);
@@ -99,8 +86,7 @@ record ClusterReading(
     /** Returns a process as the pages of the console receive it. */
     ObjectNode toJson(final ProcessReading process)
     {
-        final ObjectNode json = process.toJson(isDrained(process));
-        return waitsForUpgrade(process) ? json.put("state", "waiting") : json;
+        return process.toJson(isDrained(process));
     }
 
     /** An empty node is not drained yet while the players that it has moved are reconnecting. */

@@ -21,7 +21,7 @@ final class StoreAlerts
     static List<ClusterAlert> of(final ClusterReading cluster)
     {
         final List<ProcessReading> worlds = cluster.processes().stream()
-            .filter((node) -> node.kind().equals(ProcessKind.WORLD.word()) && !cluster.isBeforeLevelOf(node)).toList();
+            .filter((node) -> node.kind().equals(ProcessKind.WORLD.word())).toList();
         final List<ClusterAlert> alerts = new ArrayList<>();
         if (worlds.stream().anyMatch((node) -> node.number("store_away") > 0))
         {

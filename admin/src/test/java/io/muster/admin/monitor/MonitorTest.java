@@ -108,10 +108,9 @@ class MonitorTest
             name, name.split("-")[0], status, JsonNodeFactory.instance.objectNode().put("up", isUp), true);
     }
 
-    private static ClusterReading atLevel(final int level, final ProcessReading... nodes)
+    private static ClusterReading clusterOf( final ProcessReading... nodes)
     {
         final ProcessReading leader = reading(0, 1, 0, "leader").newest();
-        ((ObjectNode)leader.status()).put(NodeStatus.FEATURE_LEVEL, level);
         return new ClusterReading(0, Stream.concat(Stream.of(leader, node("session-1", true, Map.of()),
             node("game-1", true, Map.of())), Stream.of(nodes)).toList(), Map.of(), List.of());
     }
@@ -127,7 +126,7 @@ class MonitorTest
         final List<ObjectNode> crashes = List.of(crash("arena", 0), crash("arena", 899_000), crash("chess", 900_000));
 
         assertEquals(List.of("The game arena has crashed"),
-            alerts(new ClusterReading(0, atLevel(5).processes(), Map.of(), List.of(), crashes, Map.of())));
+            alerts(new ClusterReading(0, clusterOf().processes(), Map.of(), List.of(), crashes, Map.of())));
     }
 
     private static ObjectNode crash(final String game, final long ageMs)
@@ -138,7 +137,7 @@ class MonitorTest
     @Test
     void shouldRaiseAnAlertForEachTableThatFills()
     {
-        final ClusterReading reading = atLevel(5);
+        final ClusterReading reading = clusterOf();
         ((ObjectNode)reading.newest().status()).put("tables_filling", "guilds 800 1000 master.guildsMax,areas 512 512");
 
         assertEquals(List.of("The table areas is full", "The table guilds is filling up"), alerts(reading));
@@ -149,7 +148,7 @@ class MonitorTest
     @Test
     void shouldRaiseTheAlertsThatNodesReportOnceForEachProcess()
     {
-        final ClusterReading server = atLevel(5);
+        final ClusterReading server = clusterOf();
         server.processes().forEach((process) -> ((ObjectNode)process.status()).put("process_start_ms", 7)
             .put("alert_MusterDiskLow", "It has 90 MiB free."));
         ((ObjectNode)server.newest().status()).put("alert_MusterLater", "Unknown.").put("alert_MusterHostsFile", "x");
@@ -164,7 +163,7 @@ class MonitorTest
     @Test
     void shouldNameTheNodeOfAnAlertOrAFactIfThereAreSeveral()
     {
-        final ClusterReading cluster = atLevel(5, node("session-2", true, Map.of()));
+        final ClusterReading cluster = clusterOf(node("session-2", true, Map.of()));
         ((ObjectNode)cluster.newest().status()).put("fact_disk", "1 GiB");
         ((ObjectNode)cluster.processes().get(1).status()).put("fact_certificate", "a");
         ((ObjectNode)cluster.processes().get(3).status()).put("fact_certificate", "b")
@@ -178,7 +177,7 @@ class MonitorTest
     @Test
     void shouldNameTheNodesAtEachStepOfEncryption()
     {
-        final ClusterReading cluster = atLevel(5);
+        final ClusterReading cluster = clusterOf();
         ((ObjectNode)cluster.newest().status()).put("peer_encryption", 0);
         assertEquals("{}", ReportedAlerts.factsOf(cluster).toString());
 
@@ -197,7 +196,7 @@ class MonitorTest
         ((ObjectNode)nodes[0].row()).put("load", 86);
 
         assertEquals(List.of("session-2 is more than 85 % full", "match-1 is more than 85 % full"),
-            alerts(atLevel(5, nodes)));
+            alerts(clusterOf(nodes)));
     }
 
     @Test
@@ -206,7 +205,7 @@ class MonitorTest
         final ProcessReading node = node("session-2", true, Map.of("newcomers_limit", 40));
         ((ObjectNode)node.row()).put("capacity", 100).put("load", 39);
 
-        assertEquals(List.of("session-2 is more than 85 % full"), alerts(atLevel(5, node)));
+        assertEquals(List.of("session-2 is more than 85 % full"), alerts(clusterOf(node)));
     }
 
     @Test
@@ -214,7 +213,7 @@ class MonitorTest
     {
         assertEquals(List.of("The store is away", "The database of accounts is away",
             "The spool of game-2 is filling up", "game-4 cannot save its games",
-            "The spool of game-2 is more than a minute behind", "game-2 has parked owners"), alerts(atLevel(5,
+            "The spool of game-2 is more than a minute behind", "game-2 has parked owners"), alerts(clusterOf(
             node("world-1", true, Map.of("store_away", 1, "accounts_away", 1)),
             node("world-2", true, Map.of("store_away", 1)),
             node("game-2", true, Map.of(
@@ -228,25 +227,23 @@ class MonitorTest
     {
         final ProcessReading unregistered = node("world-1", false, Map.of());
 
-        assertEquals(List.of(), alerts(atLevel(5)));
-        assertEquals(List.of("No world node is in service"), alerts(atLevel(5, unregistered)));
-        assertEquals(List.of(), alerts(atLevel(5, unregistered, node("world-2", true, Map.of()))));
-        assertEquals(List.of(), alerts(atLevel(4, unregistered)));
-        assertEquals("waiting", atLevel(4, unregistered).toJson(unregistered).path("state").asText());
+        assertEquals(List.of(), alerts(clusterOf()));
+        assertEquals(List.of("No world node is in service"), alerts(clusterOf(unregistered)));
+        assertEquals(List.of(), alerts(clusterOf(unregistered, node("world-2", true, Map.of()))));
     }
 
     @Test
     void shouldWarnOfInstancesThatNoOtherNodeCanTakeOver()
     {
-        final ClusterReading single = atLevel(5);
+        final ClusterReading single = clusterOf();
         ((ObjectNode)single.processes().get(2).status()).put("instances_alone", 1);
 
         assertEquals(List.of("The instances of game-1 have no standbys"), alerts(single));
         single.processes().forEach((process) -> ((ObjectNode)process.status()).put("process_start_ms", 7));
         assertEquals(List.of(), alerts(single), "all nodes are one server");
-        assertEquals(List.of(), alerts(atLevel(5, node("game-2", true, Map.of("instances_alone", 1)))));
+        assertEquals(List.of(), alerts(clusterOf(node("game-2", true, Map.of("instances_alone", 1)))));
         assertEquals(List.of("A standby on game-2 has differed from its primary"),
-            alerts(atLevel(5, node("game-2", true, Map.of("standbys_diverged_total", 1)))));
+            alerts(clusterOf(node("game-2", true, Map.of("standbys_diverged_total", 1)))));
     }
 
     @Test
@@ -264,7 +261,7 @@ class MonitorTest
         final Map<String, List<Long>> lone = instances.onReading(rows, 2 + LoneInstances.PATIENCE_MS);
         assertEquals(Map.of("SNAPSHOT_MISSING", List.of(7L)), lone);
         assertEquals(List.of("Instances stay without their standbys: SNAPSHOT_MISSING"), alerts(new ClusterReading(
-            0, atLevel(5, node("game-2", true, Map.of())).processes(), Map.of(), List.of(), List.of(), lone)));
+            0, clusterOf(node("game-2", true, Map.of())).processes(), Map.of(), List.of(), List.of(), lone)));
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.muster.operations.cluster.ClusterCall;
 import io.muster.operations.cluster.DirectCluster;
 import io.muster.operations.find.TextTable;
 import io.muster.operations.report.FillingTable;
-import io.muster.operations.report.StrictNotice;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -63,10 +62,6 @@ public final class ClusterOverview
             summary.path("failureTolerance").asInt(), summary.path("nodes").asLong(),
             summary.path("users").asLong(), summary.path("instances").asLong());
         FillingTable.ofSummary(summary).forEach((table) -> page.printf(Locale.ROOT, "%s%n%n", table.warning()));
-        if (summary.has(StrictNotice.FIELD))
-        {
-            page.printf(Locale.ROOT, "%s%n%n", summary.get(StrictNotice.FIELD).asText());
-        }
         final List<String> health = HealthLines.of(health(cluster));
         if (!health.isEmpty())
         {

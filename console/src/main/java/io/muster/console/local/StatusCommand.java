@@ -16,7 +16,6 @@ import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.report.FillingTable;
-import io.muster.operations.report.StrictNotice;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -98,7 +97,7 @@ public final class StatusCommand implements MusterCommand
             }
             final NodeStatus reported = status.get();
             out.printf(Locale.ROOT,
-                ROW, node, pid, cluster.isBeforeLevelOf(node) ? "waiting" : reported.role(),
+                ROW, node, pid, reported.role(),
                 reported.textOrDash(NodeStatus.TERM), reported.textOrDash(NodeStatus.POSITION),
                 reported.textOrDash(NodeStatus.NODES), reported.textOrDash(NodeStatus.USERS),
                 reported.textOrDash(NodeStatus.INSTANCES));
@@ -114,26 +113,10 @@ public final class StatusCommand implements MusterCommand
                 " and WebSocket " + Endpoint.of(node.spec().host(), node.spec().webSocketPort()) + ".");
         }
         cluster.leader().flatMap(cluster::status).ifPresent((leader) ->
-        {
-            FillingTable.ofStatus(leader.values()).forEach((table) -> out.println(table.warning()));
-            StrictNotice.of(leader).ifPresent(out::println);
-        });
+            FillingTable.ofStatus(leader.values()).forEach((table) -> out.println(table.warning())));
         HealthLines.of(ClusterHealth.read(cluster)).forEach(out::println);
-        printWaiting(out, cluster);
         ofUp.ifPresent((known) -> printRestarts(out, known));
         out.println(cluster.leader().map((leader) -> leader + " leads.").orElse("No master leads."));
-    }
-
-    /** Prints a line if nodes wait for a higher feature level. */
-    static void printWaiting(final PrintWriter out, final LocalCluster cluster)
-    {
-        final List<String> names =
-            cluster.nodes().stream().filter(cluster::waitsForUpgrade).map(LocalNode::name).toList();
-        if (!names.isEmpty())
-        {
-            out.println("Waiting for a higher feature level: " + String.join(", ", names) +
-                ". See ./muster upgrade status.");
-        }
     }
 
     private static void printRestarts(final PrintWriter out, final ClusterFile file)

@@ -107,7 +107,6 @@ public final class UpCommand implements MusterCommand
         }
         final long tenths = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) / 100;
         out.printf(Locale.ROOT, "Ready after %d.%d s; %s leads.%n", tenths / 10, tenths % 10, cluster.awaitLeader());
-        StatusCommand.printWaiting(out, cluster);
         games.warnOfMissingClasses(out);
         printAdminApi(out);
         cluster.nodes(ProcessKind.WORLD).stream().findFirst()

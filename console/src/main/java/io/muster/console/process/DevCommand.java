@@ -100,7 +100,7 @@ public final class DevCommand implements MusterCommand
         // The script of the page has the port that the admin API has on other servers.
         final ServerOptions options = new ServerOptions(data, firstPort,
             Project.of(root, work.toAbsolutePath().normalize(), false),
-            Map.of("master.strict", "false", "server.backupInterval", "0s",
+            Map.of("server.backupInterval", "0s",
             "game.workers", "1", "match.queueDir", "", "admin.port", String.valueOf(ports.adminPort() + 1),
             "mail.url", "print", "services.pretendedStore", "true",
             EngineHosting.PORTS, ports.port(ENGINE_OFFSET) + "-" + ports.port(ENGINE_OFFSET + ENGINE_PORTS - 1)),

@@ -1,6 +1,5 @@
 package io.muster.console.world;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.MusterCommand;
 import io.muster.operations.cluster.Cluster;
@@ -18,7 +17,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "asset",
     header = "Decide which currencies and items players may pass to each other.",
-    description = "Under master.strict, only tradable assets move through guilds. See docs/games/saving.md.",
+    description = "Only tradable assets move through guilds. See docs/games/saving.md.",
     subcommands = {AssetCommand.ListAssets.class, AssetCommand.PutAsset.class},
     exitCodeList = {
         "0:done",
@@ -29,6 +28,8 @@ import picocli.CommandLine.Spec;
     footer = {"  ./muster asset put sword --tradable", "  ./muster asset list"})
 public final class AssetCommand implements MusterCommand
 {
+    private static final String RULE = "Only tradable assets move.";
+
     @Spec
     private CommandSpec spec;
 
@@ -37,12 +38,6 @@ public final class AssetCommand implements MusterCommand
     {
         spec.commandLine().usage(spec.commandLine().getErr());
         return CommandLine.ExitCode.USAGE;
-    }
-
-    private static String ruleOf(final JsonNode reply)
-    {
-        return reply.path("isStrict").asBoolean() ?
-            "Only tradable assets move." : "master.strict is off, so every asset still moves.";
     }
 
     @Command(name = "list", header = "List the assets that games and operators have defined.",
@@ -58,7 +53,7 @@ public final class AssetCommand implements MusterCommand
             options.print(options.call(WorldCall.ASSET_LIST, Cluster.arguments()), (page, out) ->
             {
                 WorldText.table(out, page.path("items"), "asset tradable");
-                out.println((page.path("items").isEmpty() ? "No asset is defined. " : "") + ruleOf(page));
+                out.println((page.path("items").isEmpty() ? "No asset is defined. " : "") + RULE);
             });
             return 0;
         }
@@ -96,7 +91,7 @@ public final class AssetCommand implements MusterCommand
             final ObjectNode change = Cluster.arguments().put("asset", asset).put("tradable", choice.isTradable);
             options.print(options.call(WorldCall.ASSET_PUT, reason.addTo(change)), (reply, out) -> out.println(
                 asset + " is " + reply.path("outcome").asText() + " (" + reply.path("operation").asText() + "). " +
-                ruleOf(reply)));
+                    RULE));
             return 0;
         }
     }

@@ -51,7 +51,7 @@ class FatalFaultIT
         processes = new LocalCluster(ClusterPlan.temporary().capturing().games(PuppetJar.writeTo(dir).toString())
             .with(ProcessKind.MASTER, "master.leaderTimeout", "5s")
             .with(ProcessKind.MASTER, "master.canvassTimeout", "10s")
-            .with(ProcessKind.MASTER, "master.lease", "60s").with(ProcessKind.MASTER, "master.strict", "true"), true);
+            .with(ProcessKind.MASTER, "master.lease", "60s"), true);
         FirstStart.run(processes::start);
         cluster = new TestCluster(processes);
     }

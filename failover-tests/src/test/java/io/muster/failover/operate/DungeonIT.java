@@ -89,7 +89,7 @@ class DungeonIT
         edit("config/balance.json", "\"damage\": \\d+, \"speed\"", "\"damage\": 3, \"speed\"");
         edit("src/main/java/games/mygame/TileMap.java", "List.of\\(\"hall\".*\\);", "List.of(\"hall\");");
         // A reload on a busy machine must not cost the place in the party.
-        edit("muster.conf", "master.strict = true", "$0\nmaster.grace = 2m");
+        edit("muster.conf", "\\z", "master.grace = 2m\n");
         final String url = startDev();
         try (Chromium browser = new Chromium(); ConsoleTab ann = browser.open(url, FEW_FRAMES);
             ConsoleTab bob = browser.open(url, FEW_FRAMES))

@@ -56,7 +56,7 @@ class JoinIT
         StudioProject.in(home.folder);
         final MusterProcess server = home.startUntilReady("serve counter --set " +
             String.join(" --set ", Operator.PATIENT) + " --set master.members=0=" + HOME + ":20000" +
-            " --set node.region=eu --set session.tcpHost=127.0.0.1 --set master.strict=false" +
+            " --set node.region=eu --set session.tcpHost=127.0.0.1" +
             " --set server.backupInterval=0s --set master.lease=15s");
 
         final List<String> tokens = List.of(newToken(), newToken());

@@ -87,7 +87,7 @@ class ServeIT
 
     private void runCommands()
     {
-        assertTrue(operator.run("settings list").matches("(?s).*master.grace +17s.*master.strict +true.*"));
+        assertTrue(operator.run("settings list").matches("(?s).*master.grace +17s.*"));
         assertTrue(operator.run("status").contains("this server at ws://127.0.0.1:" + ports.port(PUBLIC)));
         Stream.of("status --json", "top --once", "nodes", "users", "instances", "find instances", "crashes", "events",
             "operations", "audit", "snapshot", "upgrade status", "token list", "store status", "queue list",

@@ -1,5 +1,6 @@
 package io.muster.failover.shared;
 
+import io.muster.failover.fault.version.SampleCopies;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
@@ -34,7 +35,7 @@ final class SharedCluster implements AutoCloseable
 
     final Operator operator;
     final TestCluster players;
-    /** The jar of the {@link Puppet}, which the game nodes run beside the samples. */
+    /** The jar of the {@link Puppet}, which the game nodes run beside copies of the samples. */
     final Path puppetJar;
 
     private final PortBlock ports = PortBlock.claim();
@@ -47,7 +48,7 @@ final class SharedCluster implements AutoCloseable
         try
         {
             operator.up(ports, Stream.concat(SETTINGS.stream(), Stream.of(enginePorts)).toList(), puppetJar,
-                TavernJar.writeTo(operator.folder()),
+                SampleCopies.writeTo(operator.folder()), TavernJar.writeTo(operator.folder()),
                 TavernJar.writeSquareTo(operator.folder()));
         }
         catch (final RuntimeException ex)

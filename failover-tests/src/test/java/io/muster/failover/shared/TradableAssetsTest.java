@@ -8,7 +8,6 @@ import io.muster.codecs.RefusalCode;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.operate.Operator;
 import io.muster.node.error.ErrorCode;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Tradable assets from a jar and from the operator's commands, in a cluster that is strict for a moment. */
+/** Tradable assets from a jar and from the operator's commands. */
 @OnSharedCluster
 final class TradableAssetsTest
 {
@@ -29,12 +28,6 @@ final class TradableAssetsTest
         players = cluster.players;
     }
 
-    @AfterEach
-    void relax()
-    {
-        operator.run("settings set master.strict false");
-    }
-
     @Test
     void shouldMoveOnlyWhatAJarOrAnOperatorHasMadeTradable()
     {
@@ -42,7 +35,6 @@ final class TradableAssetsTest
         final String pass = "the-season-pass-whose-name-has-all-the-48-bytes!";
         codeOf(player.guild().create("Traders", GuildAdmission.BY_INVITATION));
         operator.run("account grant Tamsin boots=1 " + pass + "=1");
-        operator.run("settings set master.strict true");
         operator.awaitApi();
 
         assertEquals(RefusalCode.NONE, codeOf(player.guild().deposit("boots", 1)));

@@ -9,6 +9,7 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.LayerPolicy;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.frame.RefusalSentences;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.find.Records;
 import io.muster.operations.find.Replicas;
@@ -155,7 +156,7 @@ final class AreaChanges
                 case SEATS_OUT_OF_RANGE -> "the game does not allow this capacity";
                 case AREAS_FULL -> "the cluster has the maximum number of areas";
                 case VERSION_CONFLICT -> "other commands keep changing the area; repeat this one";
-                default -> "areas need feature level 5";
+                default -> RefusalSentences.of(code);
             });
         };
     }

@@ -2,6 +2,8 @@ package io.muster.operations.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.link.ClusterRules;
 import io.muster.operations.find.RecordFinder;
 import io.muster.operations.find.RecordQuery;
 import io.muster.operations.find.Replicas;
@@ -53,7 +55,7 @@ record ProcessVersions(int levelInForce, List<ProcessVersion> masters, List<Proc
         {
             final Optional<NodeStatus> status = cluster.status(master);
             masters.add(new ProcessVersion(master.name(), status.map((it) -> it.text("build")).orElse(""),
-                status.map((it) -> (int)it.number("feature_level_supported")).orElse(0)));
+                status.map((it) -> (int)it.number(NodeStatus.LEVEL_SUPPORTED)).orElse(0)));
             inForce = Math.max(inForce, status.map((it) -> (int)it.number(NodeStatus.FEATURE_LEVEL)).orElse(0));
         }
         final List<ProcessVersion> nodes =
@@ -110,6 +112,10 @@ record ProcessVersions(int levelInForce, List<ProcessVersion> masters, List<Proc
 
     private String next()
     {
+        if (levelInForce > 0 && levelInForce < ClusterRules.LEVEL_MIN)
+        {
+            return "This release cannot work with it: " + ErrorCode.CLUSTER_TOO_OLD.remedy() + ".";
+        }
         if (levelMax() <= levelInForce())
         {
             return "No process supports a higher one, so there is nothing to finalize.";

@@ -27,8 +27,6 @@ import java.util.stream.Stream;
 record QueueChanges(MatchNodes nodes, String reason)
 {
     private static final Duration DRAIN_MAX = Duration.ofMinutes(2);
-    /** Below this feature level the log has no kind for the change of a queue, and records it as that of a setting. */
-    private static final int QUEUE_KIND_LEVEL = 5;
 
     /** @param change has one of {@code definition}, {@code state} and {@code splitAt}. */
     OperationPlan change(final String name, final JsonNode change)
@@ -88,12 +86,7 @@ record QueueChanges(MatchNodes nodes, String reason)
 
     private OperationRequest request(final String name)
     {
-        final LocalCluster cluster = nodes.cluster();
-        final boolean hasKind = cluster.nodes(ProcessKind.MASTER).stream()
-            .flatMap((master) -> cluster.status(master).stream())
-            .anyMatch((status) -> status.number(NodeStatus.FEATURE_LEVEL) >= QUEUE_KIND_LEVEL);
-        return OperationRequest
-            .of(hasKind ? OperationKind.CHANGE_QUEUE : OperationKind.CHANGE_SETTING, OperationTarget.CLUSTER, reason)
+        return OperationRequest.of(OperationKind.CHANGE_QUEUE, OperationTarget.CLUSTER, reason)
             .withParameters("queue=" + name);
     }
 

@@ -95,7 +95,7 @@ public final class LocalCluster implements AutoCloseable
     }
 
     /**
-     * Starts all nodes, and waits until a master leads and each node is healthy or {@link #waitsForUpgrade}. After a
+     * Starts all nodes, and waits until a master leads and each node is healthy. After a
      * failure all nodes are killed.
      *
      * @throws CodedException FILE_UNWRITABLE, NODE_FAILED, NODE_START_TIMEOUT or LEADER_MISSING.
@@ -118,9 +118,7 @@ public final class LocalCluster implements AutoCloseable
             onStarted.run();
             final ProgressDeadline deadline = deadline(READY_NS);
             awaitAll(deadline, LocalNode::isReady, onStarted);
-            // A new cluster has its feature level once the first nodes have registered.
-            awaitAll(deadline, (node) -> !node.spec().kind().isRequired() || isHealthy(node), onStarted);
-            awaitAll(deadline, (node) -> isHealthy(node) || waitsForUpgrade(node), onStarted);
+            awaitAll(deadline, this::isHealthy, onStarted);
             awaitLeader();
         }
         catch (final RuntimeException | Error ex)
@@ -290,20 +288,6 @@ public final class LocalCluster implements AutoCloseable
     public boolean isHealthy(final LocalNode node)
     {
         return node.isAlive() && statusClient.isHealthy(node.spec());
-    }
-
-    /** True if the feature level of the cluster is too low for the kind of a node, so that it has no work yet. */
-    public boolean isBeforeLevelOf(final LocalNode node)
-    {
-        return !node.spec().kind().isRequired() && node.spec().kind().waitsAt(nodes(ProcessKind.MASTER).stream()
-            .flatMap((master) -> status(master).stream())
-            .mapToLong((status) -> status.number(NodeStatus.FEATURE_LEVEL)).max().orElse(0));
-    }
-
-    /** True if the process runs and replies, but cannot register before {@code upgrade finalize}. */
-    public boolean waitsForUpgrade(final LocalNode node)
-    {
-        return isBeforeLevelOf(node) && status(node).isPresent();
     }
 
     /** True if the process runs and the answer of its probe is yes. @param path such as {@code /readyz}. */

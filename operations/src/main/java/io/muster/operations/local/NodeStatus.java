@@ -1,6 +1,8 @@
 package io.muster.operations.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.node.error.CodedException;
+import io.muster.node.link.ClusterRules;
 
 /** The content of a node's status page: one flat JSON object with the values of its counters and texts. */
 public record NodeStatus(NodeSpec spec, JsonNode values)
@@ -14,7 +16,7 @@ public record NodeStatus(NodeSpec spec, JsonNode values)
     public static final String TERM_AGE_MS = "leadership_term_ms";
     public static final String POSITION = "applied_position";
     public static final String FEATURE_LEVEL = "feature_level";
-    public static final String STRICT = "strict";
+    public static final String LEVEL_SUPPORTED = "feature_level_supported";
     public static final String ENCRYPTION = "peer_encryption";
     public static final String NODES = "nodes";
     public static final String USERS = "users";
@@ -32,6 +34,19 @@ public record NodeStatus(NodeSpec spec, JsonNode values)
     public String role()
     {
         return spec.kind() == ProcessKind.MASTER ? text(ROLE) : "up";
+    }
+
+    /**
+     * Checks the status of a master. One of this release is below the lowest level only while it converts old data.
+     *
+     * @throws CodedException CLUSTER_TOO_OLD.
+     */
+    public void requireServedLevel()
+    {
+        if (number(FEATURE_LEVEL) < ClusterRules.LEVEL_MIN && number(LEVEL_SUPPORTED) <= ClusterRules.LEVEL_MIN)
+        {
+            throw ClusterRules.tooOld(number(FEATURE_LEVEL));
+        }
     }
 
     /** Returns the leadership term of a master. */

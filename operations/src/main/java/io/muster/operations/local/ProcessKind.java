@@ -17,11 +17,11 @@ public enum ProcessKind
 {
     /** A replica of the master. Masters accept the messages of earlier builds, so a roll begins with them. */
     MASTER(384, ProcessKind.COMPUTED,
-        new Numbering(0, List.of(0, 1, 2)), new Service(true, 0, 0), null),
+        new Numbering(0, List.of(0, 1, 2)), new Service(true, 0), null),
 
     /** Connects players. */
     SESSION(256, 256,
-        new Numbering(10, List.of(3, 4)), new Service(true, 30, 0), new DrainTexts(
+        new Numbering(10, List.of(3, 4)), new Service(true, 30), new DrainTexts(
             "A session node moves its players to the others.",
             "Move all players of {node} to other session nodes? They keep their seats.",
             "players moved",
@@ -29,7 +29,7 @@ public enum ProcessKind
 
     /** Runs instances. */
     GAME(256, 256,
-        new Numbering(20, List.of(5, 6)), new Service(true, 10, 0), new DrainTexts(
+        new Numbering(20, List.of(5, 6)), new Service(true, 10), new DrainTexts(
             "A game node takes no new instances or players, and waits until its instances end.",
             "Let the instances of {node} end? It takes no new ones.",
             "instances moved or ended",
@@ -37,14 +37,14 @@ public enum ProcessKind
 
     /** Makes matches. */
     MATCH(256, 128,
-        new Numbering(30, List.of(7, 8)), new Service(false, 20, 0), new DrainTexts(
+        new Numbering(30, List.of(7, 8)), new Service(false, 20), new DrainTexts(
             "A match node hands over its ranges.",
             "Move the tickets of {node} to other match nodes?",
             "tickets and ranges moved",
             "Its tickets move to other match nodes and keep their age.")),
     /** Serves accounts and the store. A roll restarts world nodes before the nodes that send requests to them. */
     WORLD(256, 128,
-        new Numbering(40, List.of(9, 10)), new Service(false, 5, 5), new DrainTexts(
+        new Numbering(40, List.of(9, 10)), new Service(false, 5), new DrainTexts(
             "A world node hands over its slots.",
             "Move the slots of {node} to other world nodes?",
             "slots moved",
@@ -74,9 +74,8 @@ public enum ProcessKind
      *
      * @param isRequired true if nobody can play without a node of the kind.
      * @param rollRank   a roll restarts the kinds with lower ranks first.
-     * @param firstLevel the feature level from which the master accepts the kind; 0 if it always does.
      */
-    private record Service(boolean isRequired, int rollRank, int firstLevel)
+    private record Service(boolean isRequired, int rollRank)
     {
     }
 
@@ -149,16 +148,6 @@ public enum ProcessKind
     public boolean isRequired()
     {
         return service.isRequired;
-    }
-
-    /**
-     * True if the masters refuse this kind at a feature level. Its nodes then wait for {@code upgrade finalize}.
-     *
-     * @param featureLevel of the cluster; 0 if it is not known.
-     */
-    public boolean waitsAt(final long featureLevel)
-    {
-        return featureLevel > 0 && featureLevel < service.firstLevel;
     }
 
     /** Returns the texts about a drain, or null for the master, which hands over instead. */

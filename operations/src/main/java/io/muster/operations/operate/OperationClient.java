@@ -14,6 +14,7 @@ import io.muster.operations.find.Records;
 import io.muster.operations.find.Replicas;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.progress.WaitNotice;
 
@@ -153,10 +154,12 @@ public final class OperationClient implements Operations
      * Begins an operation without carrying it out. A change of the leader is carried out by the masters; for all others
      * use {@link #run}.
      *
-     * @throws CodedException OPERATION_RUNNING, OPERATIONS_FULL, KEY_REUSED, NOBODY_LEADS or RESULT_UNKNOWN.
+     * @throws CodedException OPERATION_RUNNING, OPERATIONS_FULL, KEY_REUSED, NOBODY_LEADS, RESULT_UNKNOWN or
+     *                        CLUSTER_TOO_OLD.
      */
     public Operation begin(final OperationRequest request)
     {
+        cluster.leader().flatMap(cluster::status).ifPresent(NodeStatus::requireServedLevel);
         if (request.kind() == OperationKind.DEPLOY || request.kind() == OperationKind.ROLLBACK)
         {
             // No command continues an interrupted deployment, and its lock must not keep out a rollback.

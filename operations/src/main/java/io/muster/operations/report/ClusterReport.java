@@ -37,7 +37,6 @@ public final class ClusterReport
             .put("users", status.number(NodeStatus.USERS))
             .put("instances", status.number(NodeStatus.INSTANCES)));
         leader.ifPresent((status) -> FillingTable.ofStatus(status.values()).forEach((table) -> table.addTo(summary)));
-        leader.flatMap(StrictNotice::of).ifPresent((notice) -> summary.put(StrictNotice.FIELD, notice));
         final long end = leader.map((status) -> status.number(NodeStatus.POSITION)).orElse(Long.MAX_VALUE);
         final long level = masters.values().stream().flatMap(Optional::stream)
             .filter((status) -> end - status.number(NodeStatus.POSITION) <= NodeStatus.BEHIND_BYTES_MAX).count();

@@ -20,4 +20,14 @@ class ProcessVersionsTest
         assertEquals(List.of("0.6", "", "0.5", "1.10"), page.findValuesAsText("release"));
         assertEquals("To be upgraded to 0.6.0-SNAPSHOT: master-1, game-1.", page.path("next").asText());
     }
+
+    @Test
+    void shouldNameTheStepForAClusterThatIsNotFinalizedOnTheLastRelease()
+    {
+        final JsonNode page =
+            new ProcessVersions(6, List.of(new ProcessVersion("master-0", "0.5.0", 7)), List.of()).json();
+
+        assertEquals("This release cannot work with it: run ./muster upgrade finalize with release 0.5, " +
+            "or stop all processes and start them with this release.", page.path("next").asText());
+    }
 }

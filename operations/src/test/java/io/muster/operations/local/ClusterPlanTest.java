@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ClusterPlanTest
@@ -65,15 +64,6 @@ class ClusterPlanTest
 
         assertEquals(List.of("master-1 1 20017", "session-1 11 20032", "game-2 22 20062"),
             BackgroundCluster.find(folder).nodes().stream().map((node) -> describe(node.spec())).toList());
-    }
-
-    @Test
-    void shouldLetOnlyWorldNodesWaitAtTheFirstFeatureLevel()
-    {
-        assertEquals(List.of(ProcessKind.WORLD),
-            Stream.of(ProcessKind.values()).filter((it) -> it.waitsAt(4)).toList());
-        assertFalse(ProcessKind.WORLD.waitsAt(5));
-        assertFalse(ProcessKind.WORLD.waitsAt(0), "no master replies");
     }
 
     @Test

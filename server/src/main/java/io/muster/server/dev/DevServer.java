@@ -1,9 +1,9 @@
 package io.muster.server.dev;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
 import io.muster.game.GameType;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -14,6 +14,7 @@ import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.PageUpload;
 import io.muster.operations.cluster.VersionParts;
+import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.NodeSpec;
 import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
@@ -35,7 +36,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -54,7 +54,6 @@ public final class DevServer implements Node
     private final Clients clients;
     private final PageTools page;
     private final ManualServer manual;
-    private final boolean isStrict;
     private final boolean servesPage;
     private final Set<String> warnings = new HashSet<>();
 
@@ -88,7 +87,6 @@ public final class DevServer implements Node
         this.manual = manual;
         page = new PageTools(clients.pageFolder);
         servesPage = page.exists() && clients.pagePort != 0;
-        isStrict = settings.flag("master.strict", false, "the safe rules for accounts, assets and sample games");
     }
 
     @Override
@@ -136,7 +134,7 @@ public final class DevServer implements Node
             page.start(clients.pagePort, server.url());
         }
         awaitServer();
-        applySettings();
+        finalizeUpgrade();
         attempt(() -> makeCurrent(first));
         final String open = servesPage ? "Open " + page.awaitUrl() + " in two tabs. " : "";
         isReady = true;
@@ -239,30 +237,19 @@ public final class DevServer implements Node
         }
     }
 
-    /**
-     * Puts the given value of {@code master.strict} into the log, which may have another value from an earlier run.
-     * The log of an earlier release is first raised to the level that has the setting, versions and the edition.
-     */
-    private void applySettings()
+    /** Raises the feature level of data from an earlier release, so that the project runs as on a new server. */
+    private void finalizeUpgrade()
     {
-        final int level = Capability.RELEASE_SHAPES.level();
-        final Optional<NodeStatus> master = server.cluster().status(server.node(ProcessKind.MASTER));
-        if (master.filter((it) -> it.number(NodeStatus.FEATURE_LEVEL) < level).isPresent())
+        final LocalNode master = server.node(ProcessKind.MASTER);
+        if (server.cluster().status(master)
+            .filter((it) -> it.number(NodeStatus.FEATURE_LEVEL) < FeatureLevel.NEWEST).isPresent())
         {
-            change("/settings/feature-level?level=" + level);
-        }
-        if (master.filter((it) -> it.number(NodeStatus.STRICT) == (isStrict ? 1 : 0)).isEmpty())
-        {
-            change("/settings/change?master.strict=" + isStrict);
-        }
-    }
-
-    private void change(final String path)
-    {
-        final String reply = server.cluster().command(server.node(ProcessKind.MASTER), path).orElse("no reply");
-        if (!reply.equals(RefusalCode.NONE.name()))
-        {
-            throw ErrorCode.CHANGE_REFUSED.exception("the master has not applied " + path + ": " + reply);
+            final String reply = server.cluster()
+                .command(master, "/settings/feature-level?level=" + FeatureLevel.NEWEST).orElse("no reply");
+            if (!reply.equals(RefusalCode.NONE.name()))
+            {
+                throw ErrorCode.CHANGE_REFUSED.exception("the master has not raised the feature level: " + reply);
+            }
         }
     }
 

@@ -72,7 +72,6 @@ function typedState({ tick, fields })
         ${facts(rows.map(([name, value]) => [name, playerText(plain(value))]))}`;
 }
 
-/** Below feature level 5 an instance has none of these facts. */
 function roomOf(instance)
 {
     const { label, code, spectators, listed, locked, over } = instance;

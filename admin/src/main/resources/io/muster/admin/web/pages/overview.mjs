@@ -50,21 +50,17 @@ function summary()
     {
         return [alert.isCritical ? 'bad' : 'warn', alert.text + '.', alert.advice];
     }
-    if (other?.state === 'waiting')
-    {
-        return ['busy', `${other.name} waits for a higher feature level.`, 'See ./muster upgrade status.'];
-    }
     return other ? ['busy', `${other.name} is ${other.state}.`, tolerance] : ['ok', 'Everything is up.', tolerance];
 }
 
 function verdict()
 {
     const [kind, text, advice] = summary();
-    const { leader, term, failureTolerance, strictNotice } = world.cluster;
+    const { leader, term, failureTolerance } = world.cluster;
     const values = isLoneServer() ? [] :
         [['Leader', leader ?? 'none'], ['Term', term], ['Failure tolerance', failureTolerance]];
     return html`<section class="verdict v-${kind}" aria-live="polite">${shape(kind)}<div><h1>${text}</h1>
-        <p>${advice}</p>${strictNotice && html`<p class="quiet">${strictNotice}</p>`}</div>
+        <p>${advice}</p></div>
         ${values.length > 0 && html`<dl class="may-lose">
         ${values.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`}</section>`;
 }

@@ -12,7 +12,6 @@ import io.muster.failover.fault.service.TradingBots;
 import io.muster.failover.fault.version.DrillVersion;
 import io.muster.operations.local.ClusterPlan;
 import io.muster.operations.local.FileTrees;
-import io.muster.operations.local.ProcessKind;
 import io.muster.server.release.Release;
 import org.agrona.CloseHelper;
 
@@ -52,8 +51,6 @@ public final class SampleLoad implements SoakLoad
     @Override
     public List<Release> prepare(final ClusterPlan plan)
     {
-        // A strict server would switch the sample games and their queues off at the first deployment.
-        plan.with(ProcessKind.MASTER, "master.strict", "false");
         final List<Release> versions = new ArrayList<>();
         try
         {

@@ -1,6 +1,5 @@
 package io.muster.failover.fault.version;
 
-import io.muster.game.GameType;
 import io.muster.game.samples.Arena;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.node.version.VersionFile;
@@ -10,15 +9,10 @@ import io.muster.server.project.Project;
 import io.muster.server.release.Release;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
  * A version with the games of the simulated players, and a typed game whose state differs between the versions.
@@ -29,12 +23,6 @@ public record DrillVersion(Release release, GameShape shape)
 {
     static final String TYPED = "probe";
 
-    private static final String SERVICES = "META-INF/services/" + GameType.class.getName();
-    /** A node would take the classes of this package from its own class path. The other name has the same length. */
-    private static final String SAMPLES = "io/muster/game/samples/";
-    private static final String COPIES = "io/muster/game/release/";
-    /** A bundle with the edition sees none of the node's codecs, so it brings those of the samples. */
-    private static final Pattern USED = Pattern.compile("(" + SAMPLES + "|io/muster/codecs/samples/)[\\w$]+");
     private static final String SOURCE = """
         import io.muster.game.typed.*;
 
@@ -79,32 +67,9 @@ public record DrillVersion(Release release, GameShape shape)
         Files.writeString(project.resolve("pom.xml"), "<project/>");
         final Path bundle = Project.of(project, project.resolve("target"), false).build("", project.resolve("v.jar"));
         final Map<String, byte[]> files = ZipFiles.read(bundle, (path) -> true, VersionFile.BYTES_MAX);
-        final StringBuilder services = new StringBuilder(new String(files.get(SERVICES), ISO_8859_1));
-        for (final String type : samples)
-        {
-            copy(SAMPLES + type, files);
-            services.append('\n').append(COPIES.replace('/', '.')).append(type);
-        }
-        files.put(SERVICES, services.toString().getBytes(ISO_8859_1));
+        SampleCopies.addTo(files, samples);
         ZipFiles.write(bundle, files);
         final Release release = new Release(bundle);
         return new DrillVersion(release, release.shapes().get(TYPED));
-    }
-
-    /** Copies a class of the samples, with all others that it uses. */
-    private static void copy(final String name, final Map<String, byte[]> files) throws IOException
-    {
-        try (InputStream in = Arena.class.getResourceAsStream("/" + name + ".class"))
-        {
-            final String code = new String(in.readAllBytes(), ISO_8859_1);
-            if (files.put(name.replace(SAMPLES, COPIES) + ".class",
-                code.replace(SAMPLES, COPIES).getBytes(ISO_8859_1)) == null)
-            {
-                for (final Matcher used = USED.matcher(code); used.find();)
-                {
-                    copy(used.group(), files);
-                }
-            }
-        }
     }
 }

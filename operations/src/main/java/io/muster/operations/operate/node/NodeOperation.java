@@ -99,8 +99,7 @@ public record NodeOperation(OperationRequest request, OperationSteps steps)
         {
             throw new CodedException(ErrorCode.OPTION_INVALID, successor + " cannot do the work of " + node);
         }
-        if (control.startedMs(successor) != 0 && !control.cluster().probe(successor, "/readyz") &&
-            !control.cluster().waitsForUpgrade(successor))
+        if (control.startedMs(successor) != 0 && !control.cluster().probe(successor, "/readyz"))
         {
             throw new CodedException(ErrorCode.NODES_NEEDED, successor + " is not ready, so " + node + " must run");
         }

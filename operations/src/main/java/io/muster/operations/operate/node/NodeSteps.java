@@ -64,10 +64,6 @@ public final class NodeSteps
         await("wait until " + node + " can stop", isMaster ? ErrorCode.QUORUM_NEEDED : ErrorCode.NODES_NEEDED, () ->
         {
             final LocalCluster cluster = control.cluster();
-            if (cluster.isBeforeLevelOf(node))
-            {
-                return null;
-            }
             final List<LocalNode> others = cluster.nodes(node.spec().kind()).stream()
                 .filter((other) -> !other.name().equals(node.name())).toList();
             final List<String> problems = others.stream().map((other) -> isChanging(other, changing) ?
@@ -124,7 +120,7 @@ public final class NodeSteps
     {
         if (node.spec().kind() != ProcessKind.MASTER)
         {
-            if (!drain.deadline().isZero() && !control.cluster().isBeforeLevelOf(node))
+            if (!drain.deadline().isZero())
             {
                 control.nodesOfProcess(node).forEach((each) ->
                     new DrainStep(new OperationClient(control.cluster()), progress).by(operation.text("by"))
@@ -228,7 +224,7 @@ public final class NodeSteps
             final LocalCluster cluster = control.cluster();
             final LocalNode restarted = cluster.node(node.spec().kind(), node.spec().number());
             final boolean isReady = cluster.probe(restarted, "/readyz") && cluster.isHealthy(restarted);
-            return isReady || cluster.waitsForUpgrade(restarted) ? null : node + " is not ready";
+            return isReady ? null : node + " is not ready";
         });
     }
 
