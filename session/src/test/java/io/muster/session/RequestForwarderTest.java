@@ -241,7 +241,7 @@ class RequestForwarderTest
         fixture.loggedIn(500);
     }
 
-    /** Returns a request in its first version. Its other fields are zero, and its data are empty. */
+    /** Returns a request of this version. Its other fields are zero, and its data are empty. */
     private static byte[] emptyRequest(final int templateId, final long requestSeq)
     {
         if (templateId == CreateRoomEncoder.TEMPLATE_ID)
@@ -249,7 +249,7 @@ class RequestForwarderTest
             return PlayerFrameEncoder.createRoom(requestSeq, "arena"); // Its group needs a block length.
         }
 
-        final int version = FRAMES.sinceVersion(templateId);
+        final int version = MessageHeaderEncoder.SCHEMA_VERSION;
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
         new MessageHeaderEncoder().wrap(buffer, 0).blockLength(FRAMES.blockLength(templateId, version))
             .templateId(templateId).schemaId(MessageHeaderEncoder.SCHEMA_ID).version(version);

@@ -48,10 +48,10 @@ public final class ScriptedMaster
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final FakeBackend backend;
 
-    /** Of the next packets of the game node. By default they have none, like those of an earlier version. */
-    long packetEventSeq = SeatOutputEncoder.eventSeqNullValue();
-    /** The attachment in later SeatAttached packets; none by default, as from a game node of an earlier version. */
-    public int packetAttachment = SeatAttachedEncoder.attachmentNullValue();
+    /** Of the next packets of the game node. By default they fit every seat. */
+    long packetEventSeq = Long.MAX_VALUE;
+    /** The attachment in later SeatAttached packets. By default they fit every connection. */
+    public int packetAttachment = Integer.MAX_VALUE;
 
     /** The session node that SeatAttached names. */
     public int frontNodeId;

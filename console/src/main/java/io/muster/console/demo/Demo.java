@@ -246,13 +246,23 @@ final class Demo
         settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
         settings.players = players;
         settings.hasAccounts = true;
-        settings.isSocial = true;
-        settings.queues = PlayerSimulation.KNOWN_GAMES;
-        // Three in ten players play Connect Four.
-        settings.games = new ArrayList<>(List.of("connect-four", "arena", "arena", "connect-four", "arena",
-            "arena", "connect-four", "arena", "arena", "arena"));
-        cluster.gameTypes().stream().filter((name) -> !PlayerSimulation.KNOWN_GAMES.contains(name))
-            .filter((name) -> !PlayerSimulation.UNPLAYED_SAMPLES.contains(name)).forEach(settings.games::add);
+        if (games.isEmpty())
+        {
+            settings.isSocial = true;
+            settings.queues = PlayerSimulation.KNOWN_GAMES;
+            // Three in ten players play Connect Four.
+            settings.games = new ArrayList<>(List.of("connect-four", "arena", "arena", "connect-four", "arena",
+                "arena", "connect-four", "arena", "arena", "arena"));
+        }
+        else
+        {
+            // The samples and their queues are off beside own games, whose ends the players do not recognize.
+            settings.games = new ArrayList<>();
+            settings.gamesMin = 0;
+        }
+        cluster.gameTypes().stream().filter((name) -> !settings.queues.contains(name))
+            .filter((name) -> !games.isEmpty() || !PlayerSimulation.UNPLAYED_SAMPLES.contains(name))
+            .forEach(settings.games::add);
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
         settings.seed = System.nanoTime();
         return settings;

@@ -118,7 +118,7 @@ class JoinIT
     private void play(final String number) throws IOException
     {
         awaitOutput("status --json", "\"name\" : \"game-" + number + "\"[^}]*\"game_types\" : \"[^\"]*counter");
-        far.run("bots --nodes " + FAR + ":20033 --game connect-four --players 4 --seconds 3");
+        far.run("bots --nodes " + FAR + ":20033 --game counter --players 4 --seconds 3");
 
         assertTrue(JSON.readTree(home.run("status --json")).path("nodes").valueStream().anyMatch((node) ->
             node.path("name").asText().equals("game-" + number) && node.at("/status/ticks_total").asLong() > 0));

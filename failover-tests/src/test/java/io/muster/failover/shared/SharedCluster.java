@@ -1,6 +1,6 @@
 package io.muster.failover.shared;
 
-import io.muster.failover.fault.version.SampleCopies;
+import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;

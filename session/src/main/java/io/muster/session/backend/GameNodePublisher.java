@@ -115,7 +115,7 @@ public final class GameNodePublisher
         offer(player, seatAck.encodedLength());
     }
 
-    /** Players of an earlier schema version do not send the last event that they have received. */
+    /** A player may leave out the last event that it has received. */
     private static long eventSeq(final Player player, final long receivedEventSeq)
     {
         return receivedEventSeq > 0 ? receivedEventSeq : player.seat.eventSeq;

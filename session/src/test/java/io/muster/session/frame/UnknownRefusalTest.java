@@ -79,7 +79,7 @@ class UnknownRefusalTest
         final RawPlayer player = fixture.seated(500, 70);
 
         fixture.backend.enqueuePacket(buffer, new SeatRefusedEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .instanceId(70).userId(500).eventSeq(SeatRefusedEncoder.eventSeqNullValue()).encodedLength());
+            .instanceId(70).userId(500).eventSeq(1).encodedLength());
         putLaterCode(SeatRefusedEncoder.codeEncodingOffset());
 
         expectRefused(player);

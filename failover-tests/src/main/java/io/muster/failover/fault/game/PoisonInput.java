@@ -11,6 +11,7 @@ import io.muster.failover.fault.store.StoreFault;
 import io.muster.game.GameType;
 import io.muster.node.Await;
 import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.ProcessKind;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -23,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -33,7 +35,7 @@ public final class PoisonInput implements StoreFault
     private final String name;
     private final String sentence;
     private final byte defect;
-    private Path jar;
+    private Path folder;
     private int players;
 
     private PoisonInput(final String name, final String sentence, final byte defect)
@@ -87,7 +89,8 @@ public final class PoisonInput implements StoreFault
         final String classFile = PoisonGame.class.getName().replace('.', '/') + ".class";
         try
         {
-            jar = Files.createTempFile("muster-poison-", ".jar");
+            folder = Files.createTempDirectory("muster-poison-");
+            final Path jar = folder.resolve("poison.jar");
             try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
                 InputStream in = PoisonGame.class.getResourceAsStream("/" + classFile))
             {
@@ -96,18 +99,18 @@ public final class PoisonInput implements StoreFault
                 out.putNextEntry(new JarEntry("META-INF/services/" + GameType.class.getName()));
                 out.write(PoisonGame.class.getName().getBytes(StandardCharsets.US_ASCII));
             }
+            plan.storing().games(jar + "," + SampleCopies.writeTo(folder));
         }
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
         }
-        plan.storing().games(jar.toString());
     }
 
     @Override
     public void release()
     {
-        jar.toFile().delete();
+        Optional.ofNullable(folder).ifPresent(FileTrees::delete);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.muster.benchmarks.calls.ServiceJar;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.game.LoseGameNode;
+import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.fault.store.StoreFault;
 import io.muster.node.Await;
 import io.muster.operations.cluster.Cluster;
@@ -89,7 +90,7 @@ public final class ServiceKills implements StoreFault
                 jars.put(it, ServiceJar.write(
                     Files.createDirectory(folder.resolve(it.name())), it.source(it != MarketRelease.FIRST)));
             }
-            plan.games(jars.get(MarketRelease.FIRST).toString());
+            plan.games(jars.get(MarketRelease.FIRST) + "," + SampleCopies.writeTo(folder));
         }
         catch (final IOException ex)
         {

@@ -1,4 +1,4 @@
-package io.muster.failover.fault.version;
+package io.muster.failover.fault.game;
 
 import io.muster.game.GameType;
 import io.muster.game.samples.Arena;
@@ -42,7 +42,7 @@ public final class SampleCopies
     }
 
     /** Adds samples to the files of a jar. @param types the names of their classes, such as {@code Arena$Type}. */
-    static void addTo(final Map<String, byte[]> files, final List<String> types) throws IOException
+    public static void addTo(final Map<String, byte[]> files, final List<String> types) throws IOException
     {
         final StringBuilder services =
             new StringBuilder(new String(files.getOrDefault(SERVICES, new byte[0]), ISO_8859_1));
