@@ -21,8 +21,7 @@ export class Rooms {
     }
 
     async create(gameType: string, options: CreateOptions = {}): Seated {
-        const name = options.isUnlisted || options.hasCode ? 'CreateRoom' : 'Create'; // Earlier clusters know Create.
-        return this.#channel.ask(name, valuesOf(gameType, options, false));
+        return this.#channel.ask('CreateRoom', valuesOf(gameType, options, false));
     }
 
     join(instanceId: bigint, joinData?: Bytes): Seated {

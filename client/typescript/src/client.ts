@@ -254,7 +254,7 @@ export class Client extends Entries {
         const room = this.#session.seat?.gameType === nameOf(game) ? this.#rooms.latest : undefined;
         this.#versions.announce(game);
         return room && roomOf(this.#session, room, room.id, game, async reason => {
-            if (!this.#versions.isChecked || !this.#events.has('outdated')) {
+            if (!this.#events.has('outdated')) {
                 return false;
             }
             const { seatVersion } = await this.#versions.of(game);

@@ -139,10 +139,6 @@ export function decode(frame: Uint8Array): Message | undefined {
     at = HEADER_BYTES - 2;
     const schemaVersion = short();
     const decoded = message && { message, ...read(LAYOUTS[message][1], length) } as Message;
-    // A node of 0.4, whose header ends with the version 6, does not count unread messages.
-    if (decoded?.message === 'ChatRead' && schemaVersion < 7) {
-        decoded.unread = decoded.last - decoded.seen;
-    }
     // The version is for the session, and no field that a copy of the message should have.
     return message === 'Welcome' ? Object.defineProperty(decoded, 'schemaVersion', { value: schemaVersion }) : decoded;
 }

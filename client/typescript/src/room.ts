@@ -283,8 +283,7 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
     }
 
     #acknowledge(): void {
-        const isDue = this.#seat.takesTicks ? this.#mirror.isBehind : this.#mirror.isAckDue;
-        if (isDue && !this.isSpectator && performance.now() - this.#sentMs >= ACK_MS &&
+        if (this.#mirror.isBehind && !this.isSpectator && performance.now() - this.#sentMs >= ACK_MS &&
             this.#seat.inputs.length === 0) {
             this.#sentMs = performance.now();
             this.#seat.add(this.#mirror.input());

@@ -17,9 +17,6 @@ const RESENT_BURST_MS = 31.5 * RESENT_INPUT_MS; // 32 inputs, however the sum is
 
 export interface SeatLink {
     readonly eventSeq: number;
-
-    /** True if OutputAck may acknowledge the state of a typed game. */
-    readonly takesTicks: boolean;
     send<N extends Name>(name: N, values: Values<N>): void;
 }
 
@@ -59,8 +56,6 @@ export class Seat extends Emitter<{
 
     readonly #link: SeatLink;
     #isNumbered: boolean;
-    /** True if Attached had no numbers, as before version 5. The first output and the first state then give theirs. */
-    #takesFirst = false;
     #sentSeq = 0;
     #resentSeq = 0;
     #resendMs = 0;
@@ -84,10 +79,6 @@ export class Seat extends Emitter<{
 
     get isSpectator(): boolean {
         return this.index === SPECTATOR_SEAT;
-    }
-
-    get takesTicks(): boolean {
-        return this.#link.takesTicks;
     }
 
     add(payload: Uint8Array, note?: unknown): boolean {
@@ -131,7 +122,7 @@ export class Seat extends Emitter<{
         }
         this.emit('poll');
         if (this.#isAckDue && performance.now() - this.#ackedMs >= this.ackMs) {
-            const ackedTick = this.takesTicks ? this.reportTick?.() : 0;
+            const ackedTick = this.reportTick?.();
             this.#link.send('OutputAck', { ...this.#acks(), outputSeq: this.outputSeq, ackedTick });
         }
     }
@@ -148,13 +139,12 @@ export class Seat extends Emitter<{
         this.#progressMs = waiting.length < this.inputs.length ? performance.now() : this.#progressMs;
         this.inputs = waiting;
         this.#isAckDue = true;
-        if (packet.message === 'Output' &&
-            (packet.outputSeq === this.outputSeq + 1 || this.#takesFirst && !this.outputSeq)) {
+        if (packet.message === 'Output' && packet.outputSeq === this.outputSeq + 1) {
             this.outputSeq = packet.outputSeq;
             this.emit('output', packet);
         } else if (packet.message === 'State') {
             const isNext = packet.stateSeq > this.stateSeq && packet.previousStateSeq <= this.stateSeq;
-            this.stateSeq = isNext || this.#takesFirst && !this.stateSeq ? packet.stateSeq : this.stateSeq;
+            this.stateSeq = isNext ? packet.stateSeq : this.stateSeq;
             this.emit('state', packet);
         } else if (packet.message === 'Attached' && performance.now() - this.#rewoundMs >= REWIND_MS) {
             this.#rewind();
@@ -167,9 +157,8 @@ export class Seat extends Emitter<{
         this.code = code;
         this.inputSeq += ackedInputSeq;
         this.inputs.forEach(input => input.inputSeq += ackedInputSeq);
-        this.#takesFirst = ackedOutputSeq < 0;
-        this.outputSeq = Math.max(0, ackedOutputSeq);
-        this.stateSeq = Math.max(0, ackedStateSeq);
+        this.outputSeq = ackedOutputSeq;
+        this.stateSeq = ackedStateSeq;
     }
 
     #rewind(): void {

@@ -35,7 +35,6 @@ type SessionEvents = { [N in Name]: [Message<N>] } & {
 export class Session extends Emitter<SessionEvents> {
     state: ConnectionState = 'reconnecting';
     userId = '0';
-    takesTicks = false;
     seat?: Seat;
 
     /** The version of the schema that the session node speaks. */
@@ -256,7 +255,6 @@ export class Session extends Emitter<SessionEvents> {
         }
         this.userId = welcome.userId;
         this.schemaVersion = welcome.schemaVersion ?? SCHEMA_VERSION;
-        this.takesTicks = welcome.checksTypes;
         this.#isBanned = false;
         this.login.onWelcome(welcome);
         if (this.#isSeatUnknown) {

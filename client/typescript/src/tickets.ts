@@ -58,7 +58,7 @@ interface Ticket {
     detail?: string;
 }
 
-/** Only packed UUIDs need a match node of version 5, so the plain form comes first. */
+/** Packs UUIDs only if the plain form, which all SDKs send, is too long. */
 export function encodeAttributes(given: TicketAttributes): Uint8Array {
     const plain = encodeLists(given, false);
     return plain.length <= ATTRIBUTE_BYTES_MAX ? plain : encodeLists(given, true);

@@ -43,8 +43,7 @@ export function nameOf(game: AnyGame): string {
 }
 
 export class Versions {
-    /** False in a cluster that knows no versions. */
-    isChecked = false;
+    #isWelcomed = false;
 
     /** The typed games by name. The last one was used last. */
     readonly #known = new Map<string, Known>();
@@ -62,8 +61,8 @@ export class Versions {
             [...this.#known.keys()].slice(-GAMES_MAX).forEach(name => this.announce(name));
         };
         games.forEach(game => this.#use(game));
-        session.on('Welcome', ({ checksTypes }) => {
-            this.isChecked = checksTypes;
+        session.on('Welcome', () => {
+            this.#isWelcomed = true;
             this.#known.forEach(it => it.types === NO_TYPES && reset(it));
             announceAll();
         });
@@ -109,10 +108,10 @@ export class Versions {
         await (known.check ?? this.#check(reset(known)));
     }
 
-    /** Asks for the versions of a game. Both are empty in a cluster without versions. */
+    /** Asks for the versions of a game. Both are empty before the first Welcome. */
     async of(game: AnyGame): Promise<{ version: string, seatVersion: string }> {
         const types = this.announce(game);
-        return this.isChecked ? this.#send(this.#use(game) ?? { name: nameOf(game), types }) :
+        return this.#isWelcomed ? this.#send(this.#use(game) ?? { name: nameOf(game), types }) :
             { version: '', seatVersion: '' };
     }
 
@@ -156,7 +155,7 @@ export class Versions {
             this.#known.delete(name);
             this.#known.set(name, known);
         }
-        return this.isChecked ? known : undefined;
+        return this.#isWelcomed ? known : undefined;
     }
 
     #check(known: Known): Promise<void> {

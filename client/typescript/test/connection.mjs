@@ -102,12 +102,3 @@ test('a player that returns too late to a full server learns of its seat and of 
     equal((await room.closed).reason, 'USER_GONE');
     equal(await refused, 'reconnecting');
 });
-
-test('counts the unread messages itself for a node of 0.4', () => {
-    const frame = encode('ChatRead', { last: 9, seen: 4, unread: 0, entries: [] });
-    equal(decode(frame).unread, 0);
-
-    frame[6] = 6;
-
-    equal(decode(frame).unread, 5);
-});

@@ -18,7 +18,6 @@ const settle = () => new Promise(resolve => setImmediate(resolve));
 /** Knows only the hash of its current version. It has no game node, so it refuses each room that fits. */
 class Cluster {
     received = [];
-    checksTypes = true;
     hasFiles = true;
     seatVersion = '';
     #types = '0';
@@ -58,7 +57,7 @@ class Cluster {
             this.received.push(`${message} ${LABELS[types] ?? version ?? ''}`.trim());
         }
         if (message === 'Login' || message === 'Resume') {
-            this.send('Welcome', { userId: '1', heartbeatMs: 60_000, key: 'k', checksTypes: this.checksTypes });
+            this.send('Welcome', { userId: '1', heartbeatMs: 60_000, key: 'k', checksTypes: true });
         } else if (message === 'AnnounceTypes') {
             this.#types = types;
             this.event('TypesAnnounced',
@@ -80,16 +79,6 @@ class Cluster {
         deepEqual(this.received.splice(0), messages);
     }
 }
-
-test('a cluster without versions gets no announcement', async t => {
-    const cluster = Object.assign(new Cluster(NEW), { checksTypes: false });
-    const client = await cluster.connect(t, [OLD]);
-    await rejects(client.create(OLD), { code: 'GAME_NODES_FULL' });
-    await rejects(client.config(OLD, 'items'), { code: 'VERSION_UNKNOWN' });
-    client.match(OLD, { queue: 'duel' }).catch(() => undefined);
-    client.rooms(OLD).watch();
-    await cluster.expect('CreateRoom', 'SubmitTicket', 'WatchRooms none');
-});
 
 test('a game is announced once on a connection while it is among the last four', async t => {
     const cluster = new Cluster(OLD);

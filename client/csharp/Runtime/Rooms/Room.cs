@@ -232,8 +232,7 @@ namespace Muster
 
         private void Acknowledge()
         {
-            bool isDue = _seat.TakesTicks ? Typed.IsBehind : Typed.IsAckDue;
-            if (isDue && !IsSpectator && _seat.InputsPending == 0 && Loop.NowMs - _sentMs >= AckMs)
+            if (Typed.IsBehind && !IsSpectator && _seat.InputsPending == 0 && Loop.NowMs - _sentMs >= AckMs)
             {
                 _sentMs = Loop.NowMs;
                 _seat.Add(Typed.Encode(null, 0));

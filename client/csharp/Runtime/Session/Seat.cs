@@ -106,9 +106,6 @@ namespace Muster
             return true;
         }
 
-        /// <summary>True if OutputAck may acknowledge the state of a typed game.</summary>
-        internal bool TakesTicks => _session.TakesTicks;
-
         /// <summary>Returns the tick that an OutputAck acknowledges, or 0.</summary>
         internal Func<int>? ReportTick { get; set; }
 
@@ -132,7 +129,7 @@ namespace Muster
                     InstanceId = Grant.InstanceId,
                     OutputSeq = _outputSeq,
                     AckedStateSeq = _stateSeq,
-                    AckedTick = TakesTicks ? ReportTick?.Invoke() ?? 0 : 0,
+                    AckedTick = ReportTick?.Invoke() ?? 0,
                 });
             }
         }

@@ -178,9 +178,6 @@ namespace Muster
             Loop.Run();
         }
 
-        /// <summary>True if OutputAck may acknowledge the state of a typed game.</summary>
-        internal bool TakesTicks { get; private set; }
-
         internal void OnConnecting() => _ = EnterAsync();
 
         /// <summary>Returns the first message of a second connection.</summary>
@@ -362,7 +359,7 @@ namespace Muster
                 ForgetUser(new RefusalException(
                     RefusalCode.UserUnknown, "The player was disconnected for longer than the grace time"));
             }
-            (UserId, _isBanned, TakesTicks) = (welcome.UserId, false, welcome.ChecksTypes);
+            (UserId, _isBanned) = (welcome.UserId, false);
             SchemaVersion = welcome.SchemaVersion;
             Login.OnWelcome(welcome);
             if (_isSeatUnknown)

@@ -46,7 +46,7 @@ namespace Muster
         /// <summary>The last version that was read of each file, and the one that the node has served.</summary>
         private readonly Dictionary<string, (string Version, string Source, string Text)> _files = new();
         private readonly Session _session;
-        private bool _isChecked;
+        private bool _isWelcomed;
 
         internal Versions(Session session, ClientOptions options)
         {
@@ -65,7 +65,7 @@ namespace Muster
         /// </summary>
         internal long Announce(string game)
         {
-            Known? known = _isChecked ? Find(game) : null;
+            Known? known = _isWelcomed ? Find(game) : null;
             if (known != null && !_announced.Contains(known))
             {
                 _ = known.Check == null ? Check(known) : (Task)TrySendAsync(known);
@@ -79,7 +79,7 @@ namespace Muster
             if (Find(game) is Known known)
             {
                 await WelcomedAsync();
-                if (_isChecked && await Check(known) is string reason)
+                if (await Check(known) is string reason)
                 {
                     throw new RefusalException(RefusalCode.TypesMismatch, reason);
                 }
@@ -125,7 +125,7 @@ namespace Muster
         /// <summary>Reports a seat whose types do not fit. Returns false if no handler can learn of it.</summary>
         internal async Task<bool> ReportSeatAsync(string game, string reason)
         {
-            if (!_isChecked || Outdated == null)
+            if (Outdated == null)
             {
                 return false;
             }
@@ -157,9 +157,9 @@ namespace Muster
 
         private void Receive(Message message)
         {
-            if (message is Welcome welcome)
+            if (message is Welcome)
             {
-                _isChecked = welcome.ChecksTypes;
+                _isWelcomed = true;
                 _known.ForEach(it => it.Types = it.Types == 0 ? Shape.HashOf(it.Text) : it.Types);
             }
             // The ticket of a party, or a restored one, names no game.
@@ -223,7 +223,7 @@ namespace Muster
         {
             await WelcomedAsync();
             Announce(game);
-            return _isChecked ? await SendAsync(Find(game) ?? new Known(game, "")) : new TypesAnnounced();
+            return await SendAsync(Find(game) ?? new Known(game, ""));
         }
 
         private async Task<TypesAnnounced> SendAsync(Known known)

@@ -39,7 +39,7 @@ namespace Muster
 
         public byte[] JoinData { get; set; } = Array.Empty<byte>();
 
-        /// <summary>Only packed UUIDs need a match node of version 5, so the plain form comes first.</summary>
+        /// <summary>Packs UUIDs only if the plain form, which all SDKs send, is too long.</summary>
         internal byte[] Encode()
         {
             byte[] plain = Encode(false);

@@ -42,7 +42,6 @@ var seat: Seat
 var is_open := false
 var is_online := false
 var user_id := 0
-var checks_types := false
 var schema_version := Tables.SCHEMA_VERSION
 
 var _requests := Requests.new(_transmit)
@@ -189,7 +188,6 @@ func end(cause: MusterError) -> void:
 		return
 	is_open = false
 	is_online = false
-	checks_types = false
 	user_id = 0
 	_logout = null
 	connection.close()
@@ -332,7 +330,6 @@ func _on_welcome(welcome: Dictionary) -> void:
 		_on_user_expired()
 	user_id = welcome.user_id
 	_expired_user_id = 0
-	checks_types = welcome.checks_types
 	_is_banned = false
 	_is_logout_sent = false
 	login.on_welcome(welcome)

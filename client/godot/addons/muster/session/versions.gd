@@ -124,7 +124,7 @@ func _use(game: Variant) -> _Types:
 	if known:
 		_known.erase(known.game)
 		_known[known.game] = known
-	return known if _session.checks_types else null
+	return known if _session.user_id != 0 else null
 
 
 func _check(known: _Types) -> MusterResult:

@@ -18,9 +18,7 @@ import io.muster.client.store.PlayerStore;
 import io.muster.client.ticket.PlayerTickets;
 import io.muster.client.version.PlayerVersions;
 import io.muster.client.wire.FrameListener;
-import io.muster.client.wire.FrameTap;
 import io.muster.codecs.AttachedDecoder;
-import io.muster.codecs.BooleanType;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.InputBytesEncoder;
 import io.muster.codecs.OutputDecoder;
@@ -430,20 +428,6 @@ public final class Player
         return session.roundTripNs();
     }
 
-    /** @deprecated Use {@link #find(String, int, InstanceFilter)}. */
-    @Deprecated
-    public long find(final String gameType, final int instancesMax, final Wanted wanted)
-    {
-        return find(gameType, instancesMax, wanted.filter);
-    }
-
-    /** @deprecated Use {@link #frameListener}. */
-    @Deprecated
-    public void tap(final FrameTap tap)
-    {
-        frameListener(tap);
-    }
-
     SessionPublisher publisher()
     {
         return publisher;
@@ -517,7 +501,7 @@ public final class Player
         final boolean isRestored = seatEvents.onWelcome(message, isSameUser);
         facets.onWelcome(message.eventSeq());
         userId = message.userId();
-        facets.versions.onWelcome(message.checksTypesRaw() == BooleanType.TRUE.value());
+        facets.versions.onWelcome();
         if (!isMove)
         {
             listener.onWelcome(this, isResumed);

@@ -3,7 +3,6 @@ package io.muster.client;
 import io.muster.client.account.PlayerAccount;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
-import io.muster.codecs.seat.Causes;
 
 import java.util.List;
 import java.util.Set;
@@ -12,9 +11,6 @@ import java.util.Set;
  * Receives the events of a player. Called in {@link Client#poll} only, one call at a time. Each method may call the
  * player. A code of a newer server that this SDK does not know is {@link RefusalCode#NULL_VAL}; show the sentence
  * instead. {@link Client#poll} throws the exception of a method after it has handled all received messages.
- * <p>
- * Four events have two methods. Override the one with a {@link Refusal} or a text, which has the exact cause. Its
- * default calls the other one with the broader code of earlier releases.
  */
 public interface PlayerListener
 {
@@ -45,7 +41,6 @@ public interface PlayerListener
      */
     default void onUserReplaced(final Player player, final RefusalCode code, final String sentence)
     {
-        onStartedAnew(player, code, sentence);
     }
 
     /**
@@ -54,12 +49,6 @@ public interface PlayerListener
      * and the end of a ban.
      */
     default void onClosed(final Player player, final Refusal cause)
-    {
-        onClosed(player, Causes.earlier(cause.code()), cause.sentence());
-    }
-
-    /** As {@link #onClosed(Player, Refusal)}, but a kick is {@code LOGGED_OUT}. */
-    default void onClosed(final Player player, final RefusalCode code, final String sentence)
     {
     }
 
@@ -84,13 +73,6 @@ public interface PlayerListener
     default void onSeatClosed(
         final Player player, final long requestSeq, final long instanceId, final SeatReason reason, final String text)
     {
-        onSeatClosed(player, requestSeq, instanceId, Causes.earlier(reason));
-    }
-
-    /** As the method with a text, but a game that failed or was closed is {@code INSTANCE_ENDED}. */
-    default void onSeatClosed(
-        final Player player, final long requestSeq, final long instanceId, final SeatReason reason)
-    {
     }
 
     /**
@@ -106,13 +88,6 @@ public interface PlayerListener
     /** A create, join or leave was refused; nothing was changed. */
     default void onRequestRefused(final Player player, final long requestSeq, final Refusal cause)
     {
-        onRequestRefused(player, requestSeq, Causes.earlier(cause.code()), cause.sentence());
-    }
-
-    /** As {@link #onRequestRefused(Player, long, Refusal)}, with the codes of earlier releases. */
-    default void onRequestRefused(
-        final Player player, final long requestSeq, final RefusalCode code, final String sentence)
-    {
     }
 
     /** A find or describe was refused. */
@@ -123,12 +98,6 @@ public interface PlayerListener
 
     /** An input or an unknown frame was refused. Inputs are sent again while the player has its seat. */
     default void onFrameRefused(final Player player, final Refusal cause)
-    {
-        onFrameRefused(player, Causes.earlier(cause.code()), cause.sentence());
-    }
-
-    /** As {@link #onFrameRefused(Player, Refusal)}, with the codes of earlier releases. */
-    default void onFrameRefused(final Player player, final RefusalCode code, final String sentence)
     {
     }
 
@@ -174,12 +143,6 @@ public interface PlayerListener
 
     /** The game has sent an output. Outputs arrive once and in order. */
     default void onOutput(final Player player, final Output output)
-    {
-    }
-
-    /** @deprecated Override {@link #onUserReplaced}, whose default calls this method. */
-    @Deprecated
-    default void onStartedAnew(final Player player, final RefusalCode code, final String sentence)
     {
     }
 }

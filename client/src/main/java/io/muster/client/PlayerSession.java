@@ -16,7 +16,6 @@ import io.muster.codecs.NameChangedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WelcomeDecoder;
 import io.muster.codecs.player.RefusalClass;
-import io.muster.codecs.seat.Causes;
 import org.agrona.DirectBuffer;
 
 import java.net.InetSocketAddress;
@@ -729,7 +728,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         key = null;
         account.onClosed(refusal);
         close(code);
-        player.facets().onUserGone(Causes.earlier(code));
+        player.facets().onUserGone(code);
         listener.onClosed(player, code, sentence);
     }
 

@@ -108,7 +108,7 @@ final class SeatEvents
         {
             seat.take(message.instanceId(), message.seat(), message.seatsMax(), client.nowNs());
             gameType = message.gameType();
-            code = message.code() == SeatGrantedDecoder.codeNullValue() ? Keyword.NONE : message.code();
+            code = message.code();
             if (message.keepsTicketRaw() != BooleanType.TRUE.value())
             {
                 player.facets().onSeatGranted(message.eventSeq());
@@ -145,8 +145,7 @@ final class SeatEvents
 
     void on(final AttachedDecoder message)
     {
-        if (message.instanceId() == seat.instanceId() && Keyword.isKeyword(message.code()) &&
-            message.code() != AttachedDecoder.codeNullValue())
+        if (message.instanceId() == seat.instanceId() && Keyword.isKeyword(message.code()))
         {
             code = message.code();
         }

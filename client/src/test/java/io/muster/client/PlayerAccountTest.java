@@ -12,10 +12,8 @@ import io.muster.codecs.RefusalCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -120,17 +118,15 @@ class PlayerAccountTest
         assertEquals("", fixture.client.identity(fixture.player).key());
     }
 
-    @ParameterizedTest
-    @CsvSource({ "5, 0", "6, 1" })
-    void shouldEndItsTokenBeforeALogoutIfTheSessionNodeKnowsTheCall(final int version, final int calls)
+    @Test
+    void shouldEndItsTokenBeforeALogout()
     {
-        fixture.servers.version = version;
         fixture.loginToAccount();
 
         fixture.player.logout();
         awaitClosed(RefusalCode.LOGGED_OUT);
 
-        assertEquals(Collections.nCopies(calls, 3), world.calls.stream().map((call) ->
+        assertEquals(List.of(3), world.calls.stream().map((call) ->
             new EndTokenDecoder().wrapAndApplyHeader(call.frame(), 0, new MessageHeaderDecoder()).tokenLength())
             .toList());
     }

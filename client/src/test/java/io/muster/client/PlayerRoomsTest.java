@@ -110,12 +110,11 @@ class PlayerRoomsTest
         fixture.login();
         player.rooms().joinOrCreate("arena");
         player.rooms().find(arenas, lists);
-        player.rooms().watch(arenas, lists);
         player.create("arena", 0);
         fixture.await(() -> calls.contains("attached"));
 
         assertEquals(List.of("welcome", "refused TEMPLATE_UNKNOWN", "granted 2", "attached"), calls);
-        assertEquals(Collections.nCopies(2, RefusalCode.TEMPLATE_UNKNOWN), lists.refusals);
+        assertEquals(List.of(RefusalCode.TEMPLATE_UNKNOWN), lists.refusals);
     }
 
     @Test

@@ -14,7 +14,6 @@ import io.muster.codecs.TypesAnnouncedEncoder;
 import io.muster.codecs.VersionFileReadEncoder;
 import io.muster.game.typed.wire.GameShape;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -36,29 +35,10 @@ class PlayerVersionsTest
     private long eventSeq;
     private long source;
 
-    @BeforeEach
-    void checkTypes()
-    {
-        fixture.servers.checksTypes = true;
-    }
-
     @AfterEach
     void close()
     {
         fixture.close();
-    }
-
-    @Test
-    void shouldAnnounceNothingToAClusterWithoutVersions()
-    {
-        fixture.servers.checksTypes = false;
-        final CompletableFuture<String> version = versions.announce("tag", OLD);
-        fixture.login();
-
-        assertEquals("", fixture.resultOf(version));
-        assertEquals(RefusalCode.VERSION_UNKNOWN, fixture.refusalOf(versions.config("tag", "items")).code());
-        assertEquals(0, versions.types("tag"));
-        assertEquals(0, fixture.first.received(AnnounceTypesDecoder.TEMPLATE_ID));
     }
 
     @Test

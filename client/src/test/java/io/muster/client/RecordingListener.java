@@ -35,10 +35,10 @@ final class RecordingListener implements PlayerListener
     }
 
     @Override
-    public void onClosed(final Player player, final RefusalCode code, final String sentence)
+    public void onClosed(final Player player, final Refusal cause)
     {
-        calls.add("closed " + code);
-        this.sentence = sentence;
+        calls.add("closed " + cause.code());
+        this.sentence = cause.sentence();
     }
 
     @Override
@@ -49,17 +49,16 @@ final class RecordingListener implements PlayerListener
 
     @Override
     public void onSeatClosed(
-        final Player player, final long requestSeq, final long instanceId, final SeatReason reason)
+        final Player player, final long requestSeq, final long instanceId, final SeatReason reason, final String text)
     {
         calls.add("unseated " + reason);
     }
 
     @Override
-    public void onRequestRefused(
-        final Player player, final long requestSeq, final RefusalCode code, final String sentence)
+    public void onRequestRefused(final Player player, final long requestSeq, final Refusal cause)
     {
-        calls.add("refused " + code);
-        this.sentence = sentence;
+        calls.add("refused " + cause.code());
+        this.sentence = cause.sentence();
     }
 
     @Override

@@ -12,8 +12,6 @@ import io.muster.codecs.samples.MessageHeaderEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -39,11 +37,9 @@ class SeatLifeTest
         fixture.close();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = { 4, 5 })
-    void shouldContinueTheNumbersOfARestoredSeat(final int version)
+    @Test
+    void shouldContinueTheNumbersOfARestoredSeat()
     {
-        servers.version = version;
         fixture.joinArena();
         player.input(move, 0, moveLength);
         player.input(move, 0, moveLength);
@@ -119,12 +115,12 @@ class SeatLifeTest
         fixture.await(() -> player.state() == PlayerState.CLOSED);
         fixture.idle(3);
 
-        assertEquals(List.of("welcome", "disconnected NONE", "closed LOGGED_OUT"), calls);
+        assertEquals(List.of("welcome", "disconnected NONE", "closed KICKED"), calls);
         assertEquals("no: KICKED", fixture.listener.sentence);
     }
 
     @Test
-    void shouldGiveExactCausesToNewCallbacksAndEarlierOnesToReleasedCallbacks()
+    void shouldGiveExactCausesWithTheirTexts()
     {
         final List<String> exact = new ArrayList<>();
         final Player other = fixture.client.player(new PlayerListener()
@@ -152,7 +148,7 @@ class SeatLifeTest
         fixture.await(() -> other.state() == PlayerState.CLOSED && player.state() == PlayerState.CLOSED);
 
         assertEquals(List.of("CLOSED_BY_OPERATOR repairs", "KICKED closing: KICKED"), exact);
-        assertEquals(List.of("welcome", "unseated INSTANCE_ENDED", "closed LOGGED_OUT"), calls);
+        assertEquals(List.of("welcome", "unseated CLOSED_BY_OPERATOR", "closed KICKED"), calls);
     }
 
     private Player restart(final PlayerListener listener)

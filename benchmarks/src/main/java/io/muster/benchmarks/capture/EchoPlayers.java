@@ -6,6 +6,7 @@ import io.muster.client.ClientSettings;
 import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
+import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
@@ -197,14 +198,15 @@ final class EchoPlayers implements AutoCloseable
         }
 
         @Override
-        public void onFrameRefused(final Player ignored, final RefusalCode code, final String sentence)
+        public void onFrameRefused(final Player ignored, final Refusal cause)
         {
-            disturbed("an input was refused: " + code + ", " + sentence);
+            disturbed("an input was refused: " + cause.code() + ", " + cause.sentence());
         }
 
         @Override
         public void onSeatClosed(
-            final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason)
+            final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason,
+            final String text)
         {
             disturbed("a seat was lost: " + reason);
         }

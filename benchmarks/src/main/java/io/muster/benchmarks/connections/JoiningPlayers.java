@@ -5,6 +5,7 @@ import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
+import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
 import io.muster.codecs.RefusalCode;
 import org.HdrHistogram.Histogram;
@@ -170,8 +171,7 @@ final class JoiningPlayers implements AutoCloseable
         }
 
         @Override
-        public void onRequestRefused(
-            final Player ignored, final long requestSeq, final RefusalCode code, final String sentence)
+        public void onRequestRefused(final Player ignored, final long requestSeq, final Refusal cause)
         {
             failures++;
             player.logout();
@@ -184,9 +184,9 @@ final class JoiningPlayers implements AutoCloseable
         }
 
         @Override
-        public void onClosed(final Player ignored, final RefusalCode code, final String sentence)
+        public void onClosed(final Player ignored, final Refusal cause)
         {
-            failures += code == RefusalCode.LOGGED_OUT ? 0 : 1;
+            failures += cause.code() == RefusalCode.LOGGED_OUT ? 0 : 1;
             idle.add(this);
         }
     }

@@ -5,6 +5,7 @@ import io.muster.client.ClientSettings;
 import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
+import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
 import io.muster.client.simulation.games.InstanceChoice;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -169,7 +170,8 @@ final class MusterArenaClient implements ArenaClient
 
         @Override
         public void onSeatClosed(
-            final Player player, final long requestSeq, final long instanceId, final SeatReason reason)
+            final Player player, final long requestSeq, final long instanceId, final SeatReason reason,
+            final String text)
         {
             isPlaying = false;
             arena.onSeatClosed();
@@ -193,12 +195,12 @@ final class MusterArenaClient implements ArenaClient
         }
 
         @Override
-        public void onRequestRefused(
-            final Player player, final long requestSeq, final RefusalCode code, final String sentence)
+        public void onRequestRefused(final Player player, final long requestSeq, final Refusal cause)
         {
-            if (code != RefusalCode.RATE_LIMITED && code != RefusalCode.GAME_NODES_FULL)
+            if (cause.code() != RefusalCode.RATE_LIMITED && cause.code() != RefusalCode.GAME_NODES_FULL &&
+                cause.code() != RefusalCode.INSTANCE_UNAVAILABLE)
             {
-                throw new CodedException(ErrorCode.LOAD_ENDED, "a player got no seat: " + sentence);
+                throw new CodedException(ErrorCode.LOAD_ENDED, "a player got no seat: " + cause.sentence());
             }
             // A saturated node drops frames, or starts no games. The wait shows in the number of packets.
             retries.add(lastRequest);
@@ -211,9 +213,9 @@ final class MusterArenaClient implements ArenaClient
         }
 
         @Override
-        public void onClosed(final Player player, final RefusalCode code, final String sentence)
+        public void onClosed(final Player player, final Refusal cause)
         {
-            throw new CodedException(ErrorCode.LOAD_ENDED, "a player was logged out: " + sentence);
+            throw new CodedException(ErrorCode.LOAD_ENDED, "a player was logged out: " + cause.sentence());
         }
     }
 }

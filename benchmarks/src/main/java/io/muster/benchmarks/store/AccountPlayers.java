@@ -4,6 +4,7 @@ import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
+import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
 import io.muster.client.account.Credential;
 import io.muster.codecs.RefusalCode;
@@ -102,10 +103,9 @@ final class AccountPlayers implements AutoCloseable
             }
 
             @Override
-            public void onRequestRefused(
-                final Player player, final long requestSeq, final RefusalCode code, final String sentence)
+            public void onRequestRefused(final Player player, final long requestSeq, final Refusal cause)
             {
-                throw ErrorCode.LOAD_ENDED.exception("cannot create " + gameType + ": " + sentence);
+                throw ErrorCode.LOAD_ENDED.exception("cannot create " + gameType + ": " + cause.sentence());
             }
         });
         host.login(gameType);
@@ -188,19 +188,18 @@ final class AccountPlayers implements AutoCloseable
         }
 
         @Override
-        public void onRequestRefused(
-            final Player ignored, final long requestSeq, final RefusalCode code, final String sentence)
+        public void onRequestRefused(final Player ignored, final long requestSeq, final Refusal cause)
         {
-            onFailure(code + ": " + sentence);
+            onFailure(cause.code() + ": " + cause.sentence());
             player.logout();
         }
 
         @Override
-        public void onClosed(final Player ignored, final RefusalCode code, final String sentence)
+        public void onClosed(final Player ignored, final Refusal cause)
         {
-            if (code != RefusalCode.LOGGED_OUT)
+            if (cause.code() != RefusalCode.LOGGED_OUT)
             {
-                onFailure(code + ": " + sentence);
+                onFailure(cause.code() + ": " + cause.sentence());
             }
             idle.add(this);
         }

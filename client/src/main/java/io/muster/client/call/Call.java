@@ -24,7 +24,7 @@ final class Call
     long id;
     Function<DirectBuffer, PendingCalls.Encoding> onPart = (frame) -> null;
 
-    /** True if a replica's refusal is temporary. The calls of released facets pass it to the application. */
+    /** True if a replica's refusal is temporary. Other calls pass it to the application. */
     boolean outlastsReplicas;
 
     List<UnsafeBuffer> messages;

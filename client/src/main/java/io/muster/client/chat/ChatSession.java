@@ -8,7 +8,6 @@ import io.muster.codecs.ChatAdvancedDecoder;
 import io.muster.codecs.ChatEndedDecoder;
 import io.muster.codecs.ChatKind;
 import io.muster.codecs.ChatPostedDecoder;
-import io.muster.codecs.ChatReadDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SentChatTextEncoder;
 import io.muster.codecs.match.TextHash;
@@ -139,9 +138,7 @@ public final class ChatSession implements PlayerChat, Facet
         {
             final List<ChatMessage> messages = ReceivedEntry.allOf(page).stream().filter(ReceivedEntry::isMessage)
                 .map((entry) -> entry.toMessage(channel, page.channelId())).toList();
-            final boolean isCounted = page.unread() != ChatReadDecoder.unreadNullValue();
-            return new ChatPage(isCounted ? new CountedMessages(messages, page.unread()) : messages,
-                page.reached(), page.hasMore(), page.last(), page.seen());
+            return new ChatPage(messages, page.reached(), page.hasMore(), page.last(), page.seen(), page.unread());
         });
     }
 

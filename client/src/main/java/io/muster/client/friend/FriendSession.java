@@ -10,7 +10,6 @@ import io.muster.codecs.FriendsListedDecoder;
 import io.muster.codecs.PresenceChangedDecoder;
 import io.muster.codecs.PresenceState;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.StatusSetDecoder;
 import io.muster.codecs.player.Messages.ChangeFriend;
 import io.muster.codecs.player.Messages.FriendsListed;
 import io.muster.codecs.player.Messages.ListFriends;
@@ -146,13 +145,6 @@ public final class FriendSession implements PlayerFriends, Facet
             throw new IllegalArgumentException("a status is ONLINE, AWAY or INVISIBLE, not " + status);
         }
         return channel.request(new SetStatus().status(status));
-    }
-
-    /** @deprecated The player itself accepts a reply that has no handler. */
-    @Deprecated
-    public void on(final StatusSetDecoder reply)
-    {
-        channel.acceptReply(reply.eventSeq(), reply.requestSeq());
     }
 
     /** Derives the notices from the difference of two lists, so a lost connection loses none. */

@@ -13,7 +13,7 @@ import java.util.Optional;
  * <p>
  * Each method that returns a {@code long} is a request. It returns the number of the request, or 0 if eight have no
  * reply yet or the player is not logged in. {@link PartyListener#onApplied} follows, or {@code onRequestRefused} of the
- * player's listener. A cluster below feature level 5 refuses with {@code TEMPLATE_UNKNOWN}.
+ * player's listener.
  */
 public interface PlayerParty
 {

@@ -91,25 +91,4 @@ public final class RequestWriter
     {
         return value ? BooleanType.TRUE : BooleanType.FALSE;
     }
-
-    /** @deprecated Use {@link #create(byte[], InstanceOptions)} and {@link Request#write}. */
-    @Deprecated
-    public void create(final Request request, final byte[] gameType, final InstanceOptions options)
-    {
-        request.write(buffer, create(gameType, options));
-    }
-
-    /** @deprecated Use {@link #join(long, byte[])} and {@link Request#write}. */
-    @Deprecated
-    public void join(final Request request, final long instanceId, final byte[] joinData)
-    {
-        request.write(buffer, join(instanceId, joinData));
-    }
-
-    /** @deprecated Use {@link #leave(long)} and {@link Request#write}. */
-    @Deprecated
-    public void leave(final Request request, final long instanceId)
-    {
-        request.write(buffer, leave(instanceId));
-    }
 }

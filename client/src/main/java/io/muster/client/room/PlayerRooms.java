@@ -7,7 +7,7 @@ import io.muster.client.request.InstanceOptions;
  * <p>
  * Each method that enters a room is a request like {@code Player.create}. It returns the number of the request, or 0 if
  * eight have no reply yet or the player is not logged in. The player's listener gets {@code onSeatGranted} or {@code
- * onRequestRefused}. A cluster below feature level 5 refuses with {@code TEMPLATE_UNKNOWN}.
+ * onRequestRefused}.
  */
 public interface PlayerRooms
 {

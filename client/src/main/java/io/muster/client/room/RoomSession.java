@@ -147,11 +147,8 @@ public final class RoomSession implements PlayerRooms, Facet
 
     private void unwatch(final long id)
     {
-        if (channel.isKnown(UnwatchRoomsEncoder.TEMPLATE_ID))
-        {
-            channel.send(buffer, new UnwatchRoomsEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-                .queryId(id).limit());
-        }
+        channel.send(buffer, new UnwatchRoomsEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .queryId(id).limit());
     }
 
     /** Returns a code as the master knows it. A text that cannot be a code becomes a code that nobody has. */

@@ -3,7 +3,6 @@ package io.muster.client.room;
 import io.muster.client.facet.FacetChannel;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RoomsChangedDecoder;
-import io.muster.codecs.WatchRoomsEncoder;
 import io.muster.codecs.player.RefusalClass;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -72,14 +71,7 @@ final class WatchedList implements RoomWatch
             return;
         }
         dueNs = nowNs + RETRY_NS;
-        if (channel.isKnown(WatchRoomsEncoder.TEMPLATE_ID))
-        {
-            channel.send(buffer, query.encodeWatch(buffer, id));
-        }
-        else
-        {
-            onRefused(RefusalCode.TEMPLATE_UNKNOWN, "The session node is too old to watch rooms");
-        }
+        channel.send(buffer, query.encodeWatch(buffer, id));
     }
 
     void on(final RoomsChangedDecoder message)

@@ -292,11 +292,11 @@ final class BotPlayer implements ProfilePlayer, PlayerListener, BotLink.Observer
     }
 
     @Override
-    public void onFrameRefused(final Player player, final RefusalCode code, final String sentence)
+    public void onFrameRefused(final Player player, final Refusal cause)
     {
-        if (!ExpectedRefusals.atInput(code))
+        if (!ExpectedRefusals.atInput(cause.code()))
         {
-            ledger.addRefusal("an input was refused", code, sentence);
+            ledger.addRefusal("an input was refused", cause.code(), cause.sentence());
         }
     }
 

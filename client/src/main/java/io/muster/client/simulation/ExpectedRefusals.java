@@ -45,7 +45,7 @@ final class ExpectedRefusals
     /** An input may arrive after the end of its game. */
     static boolean atInput(final RefusalCode code)
     {
-        return code == RefusalCode.NOT_SEATED || isAboutOneInstance(code);
+        return code == RefusalCode.NOT_SEATED || code == RefusalCode.GAME_FAILED || isAboutOneInstance(code);
     }
 
     /** True if the refusal follows from a database that is away. */

@@ -3,6 +3,7 @@ package io.muster.client.simulation;
 import io.muster.client.Client;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
+import io.muster.client.Refusal;
 import io.muster.client.UserDescription;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
@@ -132,11 +133,11 @@ final class RequestLoadPlayer implements PlayerListener
     }
 
     @Override
-    public void onClosed(final Player ignored, final RefusalCode code, final String sentence)
+    public void onClosed(final Player ignored, final Refusal cause)
     {
-        if (step != RequestStep.LOGGING_OUT || code != RefusalCode.LOGGED_OUT)
+        if (step != RequestStep.LOGGING_OUT || cause.code() != RefusalCode.LOGGED_OUT)
         {
-            ledger.addProblem("was closed with " + code + ", " + sentence);
+            ledger.addProblem("was closed with " + cause.code() + ", " + cause.sentence());
         }
         timers.close(simulation.nowNs());
         become(RequestStep.DONE);
@@ -150,7 +151,7 @@ final class RequestLoadPlayer implements PlayerListener
 
     @Override
     public void onSeatClosed(
-        final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason)
+        final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason, final String text)
     {
         if (step != RequestStep.LEAVING || requestSeq != 0)
         {
@@ -159,13 +160,13 @@ final class RequestLoadPlayer implements PlayerListener
     }
 
     @Override
-    public void onRequestRefused(
-        final Player ignored, final long requestSeq, final RefusalCode code, final String sentence)
+    public void onRequestRefused(final Player ignored, final long requestSeq, final Refusal cause)
     {
+        final RefusalCode code = cause.code();
         if (!(step == RequestStep.LEAVING ? ExpectedRefusals.atLeave(code) : ExpectedRefusals.atSeat(code)) &&
             !simulation.expects(code))
         {
-            ledger.addRefusal("a request was refused", code, sentence);
+            ledger.addRefusal("a request was refused", code, cause.sentence());
         }
         onReply(RequestStep.UNSEATED, REST_NS);
     }

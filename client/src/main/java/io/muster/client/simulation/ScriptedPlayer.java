@@ -4,6 +4,7 @@ import io.muster.client.Client;
 import io.muster.client.FoundInstance;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
+import io.muster.client.Refusal;
 import io.muster.client.UserDescription;
 import io.muster.client.simulation.load.LoadCount;
 import io.muster.client.simulation.load.ScriptStep;
@@ -195,11 +196,11 @@ final class ScriptedPlayer implements PlayerListener
     }
 
     @Override
-    public void onClosed(final Player ignored, final RefusalCode code, final String sentence)
+    public void onClosed(final Player ignored, final Refusal cause)
     {
-        if (next < script.size() || code != RefusalCode.LOGGED_OUT)
+        if (next < script.size() || cause.code() != RefusalCode.LOGGED_OUT)
         {
-            ledger.addProblem("was closed with " + code + ", " + sentence);
+            ledger.addProblem("was closed with " + cause.code() + ", " + cause.sentence());
         }
         end();
     }
@@ -213,7 +214,7 @@ final class ScriptedPlayer implements PlayerListener
 
     @Override
     public void onSeatClosed(
-        final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason)
+        final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason, final String text)
     {
         if (requestSeq != 0)
         {
@@ -222,8 +223,7 @@ final class ScriptedPlayer implements PlayerListener
     }
 
     @Override
-    public void onRequestRefused(
-        final Player ignored, final long requestSeq, final RefusalCode code, final String sentence)
+    public void onRequestRefused(final Player ignored, final long requestSeq, final Refusal cause)
     {
         onReply(0);
     }

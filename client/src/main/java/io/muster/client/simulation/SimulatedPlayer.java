@@ -17,11 +17,11 @@ import io.muster.client.simulation.social.SocialPlayer;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.samples.MessageHeaderDecoder;
-import io.muster.codecs.seat.Causes;
 import io.muster.game.typed.wire.GameShape;
 
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -38,6 +38,10 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long END_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long STOP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final Set<SeatReason> REMOVALS =
+        Set.of(SeatReason.REMOVED_BY_GAME, SeatReason.OUTPUTS_OVERRUN, SeatReason.TRANSFERRED);
+    private static final Set<SeatReason> ENDS =
+        Set.of(SeatReason.INSTANCE_ENDED, SeatReason.CLOSED_BY_OPERATOR, SeatReason.NODE_DRAINED, SeatReason.ABANDONED);
 
     private enum PlayerStep
     {
@@ -69,8 +73,6 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
     private boolean isStopping;
     private boolean isResultReported;
     private boolean isPatient;
-    /** True if the cluster does not know join-or-create. */
-    private boolean mustSearch;
     /** True after a game has declined the player. The master would choose the same instance again. */
     private boolean searchesOnce;
 
@@ -292,14 +294,13 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
             social.onSeatClosed(strategy);
         }
         ledger.onInputCheck(instanceId, strategy.inputsLost(), strategy.inputsDuplicated());
-        final SeatReason kind = Causes.earlier(reason);
-        if (kind == SeatReason.REMOVED_BY_GAME && strategy.isKnown() || reason == SeatReason.USER_GONE ||
+        if (REMOVALS.contains(reason) && strategy.isKnown() || reason == SeatReason.USER_GONE ||
             reason == SeatReason.GAME_FAILED)
         {
             ledger.addProblem("lost its seat in instance " + instanceId + " because of " + reason +
                 (text.isEmpty() ? "" : ", " + text));
         }
-        else if (kind == SeatReason.INSTANCE_ENDED && strategy.isKnown() && !strategy.isOver())
+        else if (ENDS.contains(reason) && strategy.isKnown() && !strategy.isOver())
         {
             ledger.addProblem("did not receive the final output of instance " + instanceId);
         }
@@ -320,12 +321,6 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
             return;
         }
         onEvent(requestSeq);
-        if (code == RefusalCode.TEMPLATE_UNKNOWN && !mustSearch)
-        {
-            mustSearch = true;
-            pause(0);
-            return;
-        }
         searchesOnce = code == RefusalCode.SEAT_DECLINED;
         checkRefusal(isLeaving ? ExpectedRefusals.atLeave(code) : ExpectedRefusals.atSeat(code),
             "a request was refused", code, cause.sentence());
@@ -348,11 +343,11 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
     }
 
     @Override
-    public void onFrameRefused(final Player player, final RefusalCode code, final String sentence)
+    public void onFrameRefused(final Player player, final Refusal cause)
     {
-        if (!ExpectedRefusals.atInput(code))
+        if (!ExpectedRefusals.atInput(cause.code()))
         {
-            ledger.addRefusal("an input was refused", code, sentence);
+            ledger.addRefusal("an input was refused", cause.code(), cause.sentence());
         }
     }
 
@@ -486,7 +481,7 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
         {
             become(ticket.submit(strategy.gameType(), random, nowNs) ? PlayerStep.QUEUED : step);
         }
-        else if (nowNs - stepNs >= restNs && !mustSearch && !searchesOnce)
+        else if (nowNs - stepNs >= restNs && !searchesOnce)
         {
             awaitSeat(InstanceChoice.joinOrCreate(player, strategy));
         }

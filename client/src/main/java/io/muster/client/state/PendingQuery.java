@@ -7,8 +7,6 @@ public final class PendingQuery
 
     private long seq;
     private int templateId;
-    private byte[] gameType;
-    private int count;
     private boolean isSent;
     private long resendNs;
 
@@ -98,31 +96,5 @@ public final class PendingQuery
     public int templateId()
     {
         return templateId;
-    }
-
-    /** @deprecated Use {@link #start(int)}, and keep the encoded message. */
-    @Deprecated
-    public long start(final int templateId, final byte[] gameType, final int count)
-    {
-        if (!isPending())
-        {
-            this.gameType = gameType;
-            this.count = count;
-        }
-        return start(templateId);
-    }
-
-    /** @deprecated Only {@link #start(int, byte[], int)} sets the game type. */
-    @Deprecated
-    public byte[] gameType()
-    {
-        return gameType;
-    }
-
-    /** @deprecated Only {@link #start(int, byte[], int)} sets the count. */
-    @Deprecated
-    public int count()
-    {
-        return count;
     }
 }

@@ -41,8 +41,6 @@ public final class Seat
     private boolean isNumbered;
     /** True if another client of the same user may have used the seat while this one was not connected. */
     private boolean mayBeBehind;
-    private boolean startsAtNextOutput;
-    private boolean startsAtNextState;
     private long nextInputSeq;
     private long progressNs;
     private long rewoundNs;
@@ -80,8 +78,6 @@ public final class Seat
         resume(nowNs);
         isNumbered = true;
         mayBeBehind = false;
-        startsAtNextOutput = false;
-        startsAtNextState = false;
     }
 
     /** Marks the seat as restored from an earlier client. Inputs wait until {@link #onNumbers} has numbered them. */
@@ -90,12 +86,7 @@ public final class Seat
         isNumbered = false;
     }
 
-    /**
-     * Continues after the numbers that the game node has, if an earlier client has reached them.
-     *
-     * @param lastOutputSeq negative, as lastStateSeq, if the game node is too old to send it. Such a node starts with
-     *                      the first unacknowledged output, so the seat continues there.
-     */
+    /** Continues after the numbers that the game node has, if an earlier client has reached them. */
     public void onNumbers(final long lastInputSeq, final long lastOutputSeq, final long lastStateSeq)
     {
         if (!isNumbered || mayBeBehind)
@@ -106,8 +97,6 @@ public final class Seat
             }
             outputSeq = Math.max(outputSeq, lastOutputSeq);
             stateSeq = Math.max(stateSeq, lastStateSeq);
-            startsAtNextOutput |= !isNumbered && lastOutputSeq < 0;
-            startsAtNextState |= !isNumbered && lastStateSeq < 0;
         }
         isNumbered = true;
         mayBeBehind = false;
@@ -247,11 +236,6 @@ public final class Seat
      */
     public boolean onOutput(final long seq, final long nowNs)
     {
-        if (startsAtNextOutput)
-        {
-            startsAtNextOutput = false;
-            outputSeq = seq - 1;
-        }
         final boolean isNext = seq == outputSeq + 1;
         startAckDelay(nowNs);
         if (isNext)
@@ -271,11 +255,6 @@ public final class Seat
      */
     public void onState(final long previousSeq, final long seq, final long nowNs)
     {
-        if (startsAtNextState)
-        {
-            startsAtNextState = false;
-            stateSeq = previousSeq;
-        }
         startAckDelay(nowNs);
         if (seq <= stateSeq)
         {

@@ -14,7 +14,6 @@ import io.muster.codecs.player.Messages.ReadDocument;
 import io.muster.codecs.player.Messages.WriteDocument;
 import io.muster.codecs.player.PlayerRequest;
 import io.muster.codecs.world.StoreLimits;
-import org.agrona.DirectBuffer;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -76,13 +75,6 @@ public final class StoreCalls implements PlayerStore
     public BalanceWatch watch()
     {
         return watch;
-    }
-
-    /** @deprecated Use {@link #balancesOf(BalancesRead)}. */
-    @Deprecated
-    public static Map<String, Long> balancesOf(final DirectBuffer frame)
-    {
-        return balancesOf(new ReadBalances().decodeReply(frame));
     }
 
     public static Map<String, Long> balancesOf(final BalancesRead page)

@@ -41,7 +41,7 @@ public final class VersionSession implements PlayerVersions, Facet
     private final FacetChannel channel;
     private final PendingCalls calls;
     private Consumer<Outdated> listener;
-    private boolean isChecked;
+    private boolean isWelcomed;
 
     private record Reply(String version, String seatVersion, boolean isFitting)
     {
@@ -108,7 +108,7 @@ public final class VersionSession implements PlayerVersions, Facet
     @Override
     public long types(final String game)
     {
-        return isChecked ? find(game).map((it) -> it.types).orElse(0L) : 0;
+        return isWelcomed ? find(game).map((it) -> it.types).orElse(0L) : 0;
     }
 
     @Override
@@ -119,9 +119,9 @@ public final class VersionSession implements PlayerVersions, Facet
     }
 
     /** Precedes the player's listener, so that the announcements are ahead of its requests. */
-    public void onWelcome(final boolean checksTypes)
+    public void onWelcome()
     {
-        isChecked = checksTypes;
+        isWelcomed = true;
         for (final KnownGame known : List.copyOf(games))
         {
             if (known.check.isDone())
@@ -186,10 +186,6 @@ public final class VersionSession implements PlayerVersions, Facet
     @Override
     public void poll(final long nowNs)
     {
-        while (!isChecked && !pending.isEmpty() && channel.eventSeq() >= 0)
-        {
-            pending.remove(0).reply.complete(UNCHECKED);
-        }
         request();
         for (int i = 0; i < games.size(); i++)
         {
@@ -256,7 +252,7 @@ public final class VersionSession implements PlayerVersions, Facet
 
     private void request()
     {
-        for (int i = 0; isChecked && i < pending.size(); i++)
+        for (int i = 0; isWelcomed && i < pending.size(); i++)
         {
             final Announcement it = pending.get(i);
             if (it.requestSeq == 0)

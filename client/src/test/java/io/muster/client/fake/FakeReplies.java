@@ -69,7 +69,7 @@ final class FakeReplies
             .seatsMax((short)0)
             .resumed(resumed ? BooleanType.TRUE : BooleanType.FALSE)
             .loginId(user.clientId == FakeWorld.ACCOUNT_ID ? 1 : 0)
-            .checksTypes(servers.checksTypes ? BooleanType.TRUE : BooleanType.FALSE)
+            .checksTypes(BooleanType.TRUE)
             .putKey(key, 0, Long.BYTES);
         final int length =
             new MessageTrimmer(MusterFrames.FRAMES, servers.version).trim(buffer, 0, message.limit(), buffer, 0);

@@ -61,9 +61,6 @@ public final class FakeServers implements AutoCloseable
     /** Sends seat 1 a different result at the end of a game. */
     public boolean showDifferentResults;
 
-    /** The field of Welcome. */
-    public boolean checksTypes;
-
     /** Refuses the next key as expired. */
     public boolean expireKey;
 

@@ -6,7 +6,6 @@ import io.muster.client.fake.FakeUser;
 import io.muster.client.fake.FrameFault;
 import io.muster.client.fake.SimulatedClock;
 import io.muster.codecs.BalancesReadEncoder;
-import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.FindDecoder;
 import io.muster.codecs.InputDecoder;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -136,20 +134,6 @@ class PlayerSimulationTest
         assertEquals(PlayerSimulationResult.OK, finish().verdict());
         assertFalse(servers.lastFrames.containsKey(FindDecoder.TEMPLATE_ID));
         assertFalse(servers.lastFrames.containsKey(JoinDecoder.TEMPLATE_ID));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = { 4, 5 })
-    void shouldFindAndCreateOnAClusterWithoutRooms(final int sessionNodeVersion)
-    {
-        servers.version = sessionNodeVersion;
-        servers.roomRefusals.addAll(Collections.nCopies(4, RefusalCode.TEMPLATE_UNKNOWN));
-        simulation = simulationOf(4, "connect-four");
-        awaitGames(2);
-
-        assertEquals(PlayerSimulationResult.OK, finish().verdict());
-        assertTrue(servers.lastFrames.containsKey(CreateDecoder.TEMPLATE_ID));
-        assertEquals(sessionNodeVersion == 5, servers.lastFrames.containsKey(CreateRoomDecoder.TEMPLATE_ID));
     }
 
     @Test

@@ -57,7 +57,8 @@ class EndlessGameIT
 
         @Override
         public void onSeatClosed(
-            final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason)
+            final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason,
+            final String text)
         {
             closed = reason;
         }
@@ -92,7 +93,7 @@ class EndlessGameIT
                 seated("Bob" + i);
             }
             await(() -> ada.closed != null, ada);
-            assertEquals(SeatReason.INSTANCE_ENDED, ada.closed);
+            assertEquals(SeatReason.GAME_FAILED, ada.closed);
             try (var files = Files.list(dir))
             {
                 assertEquals(1, files.filter((file) -> file.toString().contains("-threads-")).count());

@@ -6,6 +6,7 @@ import io.muster.client.InstanceFilter;
 import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
+import io.muster.client.Refusal;
 import io.muster.client.state.Identity;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
@@ -154,10 +155,9 @@ public final class TestPlayer implements PlayerListener
     }
 
     @Override
-    public void onRequestRefused(
-        final Player ignored, final long requestSeq, final RefusalCode code, final String sentence)
+    public void onRequestRefused(final Player ignored, final long requestSeq, final Refusal cause)
     {
-        requestRefused = code;
+        requestRefused = cause.code();
     }
 
     @Override

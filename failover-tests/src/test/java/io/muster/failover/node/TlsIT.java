@@ -4,6 +4,7 @@ import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
+import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
 import io.muster.client.Trust;
 import io.muster.codecs.RefusalCode;
@@ -196,9 +197,9 @@ class TlsIT
                 }
 
                 @Override
-                public void onClosed(final Player player, final RefusalCode code, final String sentence)
+                public void onClosed(final Player player, final Refusal cause)
                 {
-                    result.set(code);
+                    result.set(cause.code());
                 }
             }).login("ada");
             Await.until("the result of the login", () -> result.get() != null, () -> client.poll(System.nanoTime()));

@@ -7,7 +7,6 @@ import io.muster.client.PlayerListener;
 import io.muster.client.PlayerState;
 import io.muster.client.Refusal;
 import io.muster.client.account.Credential;
-import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.game.typed.wire.Mirror;
 import org.agrona.DirectBuffer;
@@ -113,9 +112,9 @@ final class Wanderer implements PlayerListener
     }
 
     @Override
-    public void onClosed(final Player closed, final RefusalCode code, final String sentence)
+    public void onClosed(final Player closed, final Refusal cause)
     {
-        run.check(isLoggingOut, this + " is logged out: " + code);
+        run.check(isLoggingOut, this + " is logged out: " + cause.code());
     }
 
     @Override

@@ -5,8 +5,8 @@ import io.muster.client.ClientSettings;
 import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
+import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
-import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 
 import java.util.ArrayList;
@@ -92,9 +92,9 @@ public final class PlayGapMonitor implements AutoCloseable
         }
 
         @Override
-        public void onClosed(final Player ignored, final RefusalCode code, final String sentence)
+        public void onClosed(final Player ignored, final Refusal cause)
         {
-            throw new IllegalStateException("a player was disconnected: " + code + ", " + sentence);
+            throw new IllegalStateException("a player was disconnected: " + cause.code() + ", " + cause.sentence());
         }
 
         @Override
@@ -105,7 +105,8 @@ public final class PlayGapMonitor implements AutoCloseable
 
         @Override
         public void onSeatClosed(
-            final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason)
+            final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason,
+            final String text)
         {
             shownNs = 0;
         }

@@ -4,6 +4,7 @@ import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
+import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
 import io.muster.client.account.Credential;
 import io.muster.client.call.CallRefusedException;
@@ -75,9 +76,9 @@ final class ProbePlayer implements PlayerListener, AutoCloseable
     }
 
     @Override
-    public void onClosed(final Player player, final RefusalCode code, final String sentence)
+    public void onClosed(final Player player, final Refusal cause)
     {
-        outcome = code;
+        outcome = cause.code();
     }
 
     @Override

@@ -46,7 +46,7 @@ final class TypedPlayers implements AutoCloseable
 
         @Override
         public void onSeatClosed(
-            final Player player, final long requestSeq, final long closedId, final SeatReason reason)
+            final Player player, final long requestSeq, final long closedId, final SeatReason reason, final String text)
         {
             hasLostSeat = true;
         }
