@@ -278,16 +278,6 @@ tests:
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
   - interval: 1m
     input_series:
-      - {series: 'muster_certificate_expiry_timestamp_seconds{cluster="good"}', values: 2000000x60}
-      - {series: 'muster_certificate_expiry_timestamp_seconds{cluster="bad"}', values: 1000000x60}
-      - {series: 'muster_certificate_expiry_timestamp_seconds{cluster="good",instance="without-tls"}', values: 0x60}
-      - {series: 'muster_certificate_expiry_timestamp_seconds{cluster="bad",instance="without-tls"}', values: 0x60}
-    promql_expr_test:
-      - expr: count by (cluster) (ALERTS{alertname="MusterCertificate",alertstate="firing",severity="ticket"})
-        eval_time: 45m
-        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
-  - interval: 1m
-    input_series:
       - {series: 'up{cluster="good",job="muster"}', values: 1x44 0 1x9}
       - {series: 'up{cluster="bad",job="muster"}', values: 0x60}
     promql_expr_test:

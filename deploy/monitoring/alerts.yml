@@ -396,10 +396,7 @@ groups:
           runbook: docs/operating/monitoring.md#musterupgradeunfinished
       - alert: MusterCertificate
         # A process judges its certificate itself, since it may renew short-lived ones.
-        expr: >-
-          muster_alert{alert="MusterCertificate"} == 1
-          or (muster_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400
-          unless ignoring (alert) muster_alert{alert="MusterCertificate"}
+        expr: muster_alert{alert="MusterCertificate"} == 1
         labels: {severity: ticket}
         annotations:
           summary: The certificate of a session node or of the admin process expires within 14 days

@@ -98,7 +98,6 @@ final class ClusterReader implements AutoCloseable
             operations = List.copyOf(byId.values());
             rows = records.all("nodes", "");
             counts.onReading(operations, (id) -> records.byId("operations", id));
-            // Last, since a master of an earlier build refuses these queries.
             crashes = records.find("crashes", "", "newest", CRASHES);
             final boolean hasPeers = rows.stream()
                 .filter((row) -> row.path("kind").asText().equals("game") && row.path("up").asBoolean()).count() > 1;

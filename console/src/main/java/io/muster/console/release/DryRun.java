@@ -59,7 +59,7 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
         }
     }
 
-    /** A dry run also works where no version can be uploaded yet, and with the admin API of 0.4. */
+    /** A dry run also works where the version cannot be uploaded. */
     private JsonNode changes(final ObjectNode options)
     {
         final ObjectNode query = options.deepCopy().retain("share");
@@ -69,7 +69,7 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
         }
         catch (final CodedException ex)
         {
-            if (query.has("version") ? ex.error() != ErrorCode.API_PATH_UNKNOWN :
+            if (query.has("version") ||
                 ex.error() != ErrorCode.VERSION_REFUSED && ex.error() != ErrorCode.ROLE_MISSING)
             {
                 throw ex;

@@ -9,7 +9,6 @@ final class ForceOption
     @Option(names = "--force", description = "go on although the change loses data or breaks clients")
     private boolean isForced;
 
-    /** The admin API of 0.4 refuses the field, so it is only sent if it is true. */
     ObjectNode addTo(final ObjectNode change)
     {
         return isForced ? change.put("force", true) : change;

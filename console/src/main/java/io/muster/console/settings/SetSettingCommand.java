@@ -75,7 +75,7 @@ public final class SetSettingCommand implements MusterCommand
         return 0;
     }
 
-    /** Scripts of earlier releases have no --yes, so the change is made if nobody can be asked. */
+    /** The change is made if nobody can be asked, as in a script. */
     private boolean confirm(final String warning)
     {
         options.notice().print(warning);

@@ -3,7 +3,6 @@ package io.muster.console.world;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.MusterCommand;
-import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.ClusterCall;
@@ -62,21 +61,9 @@ final class SetFieldCommand implements MusterCommand
         return 0;
     }
 
-    /** The admin API of 0.4 knows no records. The present values of the document then tell the types. */
     private List<String> records()
     {
-        try
-        {
-            return options.cluster().call(ClusterCall.SAVED_RECORDS, Cluster.arguments().put("collection", collection))
-                .path("items").valueStream().map(JsonNode::asText).toList();
-        }
-        catch (final CodedException ex)
-        {
-            if (ex.error() != ErrorCode.API_PATH_UNKNOWN)
-            {
-                throw ex;
-            }
-            return List.of();
-        }
+        return options.cluster().call(ClusterCall.SAVED_RECORDS, Cluster.arguments().put("collection", collection))
+            .path("items").valueStream().map(JsonNode::asText).toList();
     }
 }

@@ -26,10 +26,7 @@ import java.util.regex.Pattern;
  */
 public final class NodeLog
 {
-    /**
-     * The flag of a JVM that puts the time before each line of the plain format. It is no setting, because {@code up}
-     * gives it to nodes of earlier builds too, and these refuse a value that they do not know.
-     */
+    /** The flag by which {@code up} lets a JVM put the time before each line of the plain format. */
     public static final String TIMES_FLAG = "-D" + NodeLog.TIMES + "=true";
 
     static final String PREFIX = "muster: ";

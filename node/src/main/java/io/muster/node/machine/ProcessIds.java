@@ -53,12 +53,6 @@ public final class ProcessIds
         }
     }
 
-    /** True if another process has this id, and runs a main class of Muster. */
-    public static boolean runsMuster(final long pid)
-    {
-        return isAnother(pid) && read(pid + "/cmdline").contains("\0io.muster.");
-    }
-
     /** Threads have ids of the same range as processes. */
     private static boolean isAnother(final long pid)
     {

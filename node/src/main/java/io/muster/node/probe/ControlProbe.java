@@ -29,9 +29,6 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ControlProbe implements EgressListener, AutoCloseable
 {
-    /** Only masters whose build supports this feature level reply. The level in force does not matter. */
-    public static final int FIRST_LEVEL = 5;
-
     private static final long POLL_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long LAST_REPLY_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long CONNECT_NS = TimeUnit.SECONDS.toNanos(5);

@@ -80,14 +80,7 @@ public final class CrashReader
     /** Then the capture has the version of the instance, whatever the node's jars contain now. */
     private boolean hasVersions()
     {
-        try
-        {
-            return !records.find("versions", "", null, 1).isEmpty();
-        }
-        catch (final CodedException ofAnEarlierRelease)
-        {
-            return false;
-        }
+        return !records.find("versions", "", null, 1).isEmpty();
     }
 
     private static String quoted(final String path)

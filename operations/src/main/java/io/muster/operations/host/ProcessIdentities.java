@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Recognizes the processes of a {@link ClusterFile} after a step of the clock, which moves the start time of every
- * running process. The identities have a file of their own, because release 0.4 refuses further fields in the other.
+ * running process.
  *
  * @param lines each has a process id and its {@link ProcessIds#identityOf identity}.
  */
@@ -43,7 +43,7 @@ record ProcessIdentities(List<String> lines)
         {
             return new ProcessIdentities(Files.readAllLines(fileIn(data)));
         }
-        catch (final IOException ofAnEarlierRelease)
+        catch (final IOException notWrittenYet)
         {
             return new ProcessIdentities(List.of());
         }
@@ -52,14 +52,7 @@ record ProcessIdentities(List<String> lines)
     /** Returns an entry with the start time that its process has now, or as it is if that process has ended. */
     ProcessEntry corrected(final ProcessEntry entry)
     {
-        return ProcessHandle.of(entry.pid()).map((process) -> ProcessEntry.of(entry.name(), process).beganMs())
-            .filter((beganMs) -> isSame(entry.pid(), beganMs - entry.beganMs())).map(entry::withBeganMs).orElse(entry);
-    }
-
-    /** Release 0.4 records no identity. A step moves a start time by whole seconds, and keeps its fraction. */
-    private boolean isSame(final long pid, final long shiftMs)
-    {
-        return lines.stream().anyMatch((line) -> line.startsWith(pid + " ")) ?
-            lineOf(pid).filter(lines::contains).isPresent() : shiftMs % 1_000 == 0 && ProcessIds.runsMuster(pid);
+        return ProcessHandle.of(entry.pid()).filter((any) -> lineOf(entry.pid()).filter(lines::contains).isPresent())
+            .map((process) -> entry.withBeganMs(ProcessEntry.of(entry.name(), process).beganMs())).orElse(entry);
     }
 }

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
 import io.muster.node.error.CodedException;
-import io.muster.node.error.ErrorCode;
 import io.muster.operations.find.Records;
 import io.muster.operations.find.Replicas;
 import io.muster.operations.local.LocalCluster;
@@ -147,21 +146,10 @@ public final class GameForecast
         return toJson();
     }
 
-    /** A master of release 0.2 has no such table. */
     private Map<Long, JsonNode> standbys()
     {
         final Map<Long, JsonNode> byId = new HashMap<>();
-        try
-        {
-            tables.apply("standbys", "").forEach((row) -> byId.put(idOf(row), row));
-        }
-        catch (final CodedException ex)
-        {
-            if (ex.error() != ErrorCode.QUERY_REFUSED)
-            {
-                throw ex;
-            }
-        }
+        tables.apply("standbys", "").forEach((row) -> byId.put(idOf(row), row));
         return byId;
     }
 

@@ -9,11 +9,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * The values of a status page that show whether a node still runs in the same process.
+ * The value of a status page that shows whether a node still runs in the same process.
  *
- * @param startMs epoch time; 0 for a released build, whose restart shows only in a lower processor time.
+ * @param startMs epoch time.
  */
-record ProcessRun(long startMs, long processorMs)
+record ProcessRun(long startMs)
 {
     private static final int THREADS = 16;
 
@@ -25,9 +25,8 @@ record ProcessRun(long startMs, long processorMs)
         try
         {
             cluster.nodes().stream().map((node) -> CompletableFuture.runAsync(() -> cluster.page(node, "/status")
-                .ifPresent((page) -> runs.put(node.name(), new ProcessRun(
-                    page.path("process_start_ms").asLong(), page.path("process_cpu_ms_total").asLong()))), threads))
-                .toList().forEach(CompletableFuture::join);
+                .ifPresent((page) -> runs.put(node.name(), new ProcessRun(page.path("process_start_ms").asLong()))),
+                threads)).toList().forEach(CompletableFuture::join);
             return runs;
         }
         finally
@@ -39,6 +38,6 @@ record ProcessRun(long startMs, long processorMs)
     /** True if this is another process than an earlier one of the same node. */
     boolean follows(final ProcessRun earlier)
     {
-        return startMs != earlier.startMs || processorMs < earlier.processorMs;
+        return startMs != earlier.startMs;
     }
 }

@@ -17,7 +17,7 @@ public record FillingTable(String table, long records, long limit, String settin
 {
     private static final String OF_SUMMARY = "fillingTables";
 
-    /** Returns the tables that the status page of a master names. An earlier build names none. */
+    /** Returns the tables that the status page of a master names. */
     public static List<FillingTable> ofStatus(final JsonNode status)
     {
         return Stream.of(status.path("tables_filling").asText().split(",")).filter((it) -> !it.isEmpty())

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -15,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,7 +35,7 @@ class ProcessIdentitiesTest
     @ValueSource(longs = { 120_000, -120_000, 86_400_370 })
     void shouldFindItsProcessesAfterAStepOfAnySize(final long stepMs) throws IOException
     {
-        record("any", stepMs);
+        record(stepMs);
 
         final ClusterFile read = ClusterFile.read(data).orElseThrow();
 
@@ -48,7 +46,7 @@ class ProcessIdentitiesTest
     @Test
     void shouldNotTakeAProcessOfALaterBootForItsOwn() throws IOException
     {
-        record("io.muster.Node", 120_000);
+        record(120_000);
         final Path identities = ProcessIdentities.fileIn(data);
         assertTrue(Files.readString(identities).matches("\\d+ \\d+@[-0-9a-f]{36}\n"));
         Files.writeString(identities, Files.readString(identities).replaceFirst("@.*", "@earlier"));
@@ -56,20 +54,9 @@ class ProcessIdentitiesTest
         assertFalse(ClusterFile.read(data).orElseThrow().node("game-1").process().isPresent());
     }
 
-    @ParameterizedTest
-    @CsvSource({ "io.muster.Node, 3600000, true", "io.muster.Node, 3600010, false", "other, 3600000, false" })
-    void shouldRecognizeTheProcessesOfAReleaseWithoutIdentities(
-        final String program, final long stepMs, final boolean isFound) throws IOException
+    private void record(final long stepMs) throws IOException
     {
-        record(program, stepMs);
-        Files.delete(ProcessIdentities.fileIn(data));
-
-        assertEquals(isFound, ClusterFile.read(data).orElseThrow().node("game-1").process().isPresent());
-    }
-
-    private void record(final String program, final long stepMs) throws IOException
-    {
-        process = new ProcessBuilder("sh", "-c", "echo; read line", program).start();
+        process = new ProcessBuilder("sh", "-c", "echo; read line").start();
         process.inputReader().readLine();
         final ProcessEntry entry = ProcessEntry.of("game-1", process.toHandle());
         new ClusterFile("logs", 0, entry, List.of(entry)).write(data);

@@ -13,12 +13,12 @@ import java.util.TreeMap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** The operation lasts from 100 to 200 ms. The game nodes run a released build, which reports no time of its start. */
+/** The operation lasts from 100 to 200 ms. */
 class RestartWatchTest
 {
     private final Map<String, ProcessRun> runs = new TreeMap<>(Map.of(
-        "master-0", new ProcessRun(1, 50), "master-1", new ProcessRun(1, 50), "master-2", new ProcessRun(1, 50),
-        "game-1", new ProcessRun(0, 50), "game-2", new ProcessRun(0, 50)));
+        "master-0", new ProcessRun(1), "master-1", new ProcessRun(1), "master-2", new ProcessRun(1),
+        "game-1", new ProcessRun(1), "game-2", new ProcessRun(1)));
     private final StringWriter err = new StringWriter();
     private final RestartWatch watch =
         new RestartWatch(() -> new TreeMap<>(runs), new WaitNotice(new PrintWriter(err)));
@@ -39,8 +39,8 @@ class RestartWatchTest
     void shouldNameEachProcessThatRestartedOrStoppedOnce()
     {
         begin(OperationKind.DEMOTE);
-        runs.putAll(Map.of("master-0", new ProcessRun(2, 90), "master-2", new ProcessRun(1, 60),
-            "game-1", new ProcessRun(0, 10), "game-2", new ProcessRun(0, 60)));
+        runs.putAll(Map.of("master-0", new ProcessRun(2), "master-2", new ProcessRun(1),
+            "game-1", new ProcessRun(3), "game-2", new ProcessRun(1)));
         runs.remove("master-1");
 
         assertEquals("{restarted:[game-1,master-0],down:[master-1]}", resultOf("demote"));
@@ -55,7 +55,7 @@ class RestartWatchTest
     void shouldNotPrintTheRestartThatWasRequested()
     {
         begin(OperationKind.RESTART);
-        runs.put("master-0", new ProcessRun(150, 1));
+        runs.put("master-0", new ProcessRun(150));
 
         assertEquals("{restarted:[master-0],down:[]}", resultOf("restart"));
         assertEquals("", err.toString());
@@ -64,7 +64,7 @@ class RestartWatchTest
     @Test
     void shouldUseTheTimesOfAnOperationThatAnotherProcessBegan()
     {
-        runs.putAll(Map.of("master-1", new ProcessRun(150, 1), "master-2", new ProcessRun(201, 1)));
+        runs.putAll(Map.of("master-1", new ProcessRun(150), "master-2", new ProcessRun(201)));
 
         assertEquals("{restarted:[master-1],down:[]}", resultOf("promote"));
     }

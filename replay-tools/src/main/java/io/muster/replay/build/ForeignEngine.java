@@ -15,11 +15,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The engine of another build, called by reflection with the present or the former names of its methods. */
+/** The engine of another build, called by reflection. */
 public final class ForeignEngine
 {
     private static final String ENGINE = "io.muster.master.engine.Engine";
@@ -32,8 +30,7 @@ public final class ForeignEngine
     private final Object engine;
     private final Method apply;
     private final Method tick;
-    /** Empty for a build in which operators cannot change the leader. */
-    private final Optional<Method> onLeader;
+    private final Method onLeader;
     private final Method digest;
 
     /** @throws CodedException BUILD_UNUSABLE if there is no engine, or its interface is too different. */
@@ -52,7 +49,7 @@ public final class ForeignEngine
             apply = engineClass.getMethod(
                 "apply", long.class, long.class, DirectBuffer.class, int.class, int.class);
             tick = engineClass.getMethod("tick", long.class, long.class);
-            onLeader = Stream.of(engineClass.getMethods()).filter((it) -> it.getName().equals("onLeader")).findAny();
+            onLeader = engineClass.getMethod("onLeader", long.class, long.class, int.class);
             digest = engineClass.getMethod("digest");
         }
         catch (final ReflectiveOperationException ex)
@@ -99,34 +96,16 @@ public final class ForeignEngine
         }
     }
 
-    private static Object call(final Object target, final String... names)
+    private static Object call(final Object target, final String name)
     {
         try
         {
-            return method(target.getClass(), List.of(names)).invoke(target);
+            return target.getClass().getMethod(name).invoke(target);
         }
         catch (final ReflectiveOperationException ex)
         {
             throw unusable(ex);
         }
-    }
-
-    /** Finds a method by the first of its names that the class has; the present name comes first. */
-    private static Method method(final Class<?> type, final List<String> names, final Class<?>... parameters)
-        throws NoSuchMethodException
-    {
-        for (final String name : names.subList(0, names.size() - 1))
-        {
-            try
-            {
-                return type.getMethod(name, parameters);
-            }
-            catch (final NoSuchMethodException renamed)
-            {
-                // The next name may be the one of that build.
-            }
-        }
-        return type.getMethod(names.get(names.size() - 1), parameters);
     }
 
     /** Applies an entry. @return the outcome as the other build names it, or null if the entry is no batch. */
@@ -140,9 +119,9 @@ public final class ForeignEngine
         {
             tick(entry.timestampMs(), entry.position());
         }
-        else if (entry.kind() == LogEntryKind.TERM && onLeader.isPresent())
+        else if (entry.kind() == LogEntryKind.TERM)
         {
-            call(onLeader.get(), engine, entry.timestampMs(), entry.position(), entry.leaderId());
+            call(onLeader, engine, entry.timestampMs(), entry.position(), entry.leaderId());
         }
         return null;
     }
@@ -190,7 +169,7 @@ public final class ForeignEngine
     /** Completes the restore, after the last record. */
     public void finishRestore()
     {
-        call(engine, "finishRestore", "restored");
+        call(engine, "finishRestore");
     }
 
     /** Copies the state to an engine of this build that has no state yet. */
@@ -211,7 +190,7 @@ public final class ForeignEngine
                 target.record((DirectBuffer)arguments[0], (int)arguments[1], (int)arguments[2]);
                 return null;
             });
-            call(method(engine.getClass(), List.of("writeSnapshot", "snapshotTo"), sink), engine, proxy);
+            call(engine.getClass().getMethod("writeSnapshot", sink), engine, proxy);
         }
         catch (final ReflectiveOperationException ex)
         {
@@ -252,7 +231,7 @@ public final class ForeignEngine
         }
         final Object reader = loader.loadClass(READER).getConstructor(loader.loadClass(OUTBOX)).newInstance(outbox);
         call(reader.getClass().getMethod("seek", long.class), reader, from + 1);
-        while ((boolean)call(reader, "hasEvent", "isOnEvent"))
+        while ((boolean)call(reader, "hasEvent"))
         {
             listener.onEvent((int)ofSlot(nodes, "nodeId", slot), (long)call(reader, "eventSeq"),
                 (DirectBuffer)call(reader, "buffer"), (int)call(reader, "offset"), (int)call(reader, "length"));

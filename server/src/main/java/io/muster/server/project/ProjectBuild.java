@@ -7,10 +7,8 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.version.ZipFiles;
 import io.muster.operations.local.FileTrees;
 
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
@@ -171,30 +169,16 @@ final class ProjectBuild
             "-cp", libraries == null ? classPath : classPath + File.pathSeparator + libraries));
         project.all("src/main/java").values().stream().map(Path::toString).filter((file) -> file.endsWith(".java"))
             .forEach(arguments::add);
-        final int feature = Runtime.version().feature();
-        final ByteArrayOutputStream notes = new ByteArrayOutputStream();
-        if (model.release() >= feature)
+        if (model.release() < Runtime.version().feature())
         {
-            require(runCompiler(arguments.stream(), classes, System.err));
+            arguments.addAll(List.of("--release", String.valueOf(model.release())));
         }
-        else if (runCompiler(
-            Stream.concat(Stream.of("--release", "" + model.release()), arguments.stream()), classes, notes) == 0)
-        {
-            notes.writeTo(System.err);
-        }
-        else
-        {
-            // Release 0.4 has ignored the version in the pom, so a project may rely on that of its JDK.
-            require(runCompiler(arguments.stream(), classes, System.err));
-            project.warnings().accept(ErrorCode.VALUE_IGNORED.code() + " the sources need a newer Java than " +
-                "maven.compiler.release " + model.release() + " of pom.xml, so the game needs Java " + feature);
-        }
+        require(runCompiler(arguments, classes));
         return classes;
     }
 
     /** Compiles into a folder that has only the resources. Returns the exit status. */
-    private int runCompiler(final Stream<String> arguments, final Path classes, final OutputStream errors)
-        throws IOException
+    private int runCompiler(final List<String> arguments, final Path classes) throws IOException
     {
         final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null)
@@ -211,7 +195,7 @@ final class ProjectBuild
             Files.createDirectories(copy.getParent());
             DurableFiles.copy(file, copy);
         }
-        return compiler.run(null, null, errors, arguments.toArray(String[]::new));
+        return compiler.run(null, null, System.err, arguments.toArray(String[]::new));
     }
 
     /** Editors keep their locks and unsaved changes in files whose names begin with a dot. */

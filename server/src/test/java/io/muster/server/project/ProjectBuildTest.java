@@ -1,5 +1,6 @@
 package io.muster.server.project;
 
+import io.muster.node.error.CodedException;
 import io.muster.node.version.ZipFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -9,14 +10,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The project's {@code mvnw} only counts its runs. The test writes the jars that Maven would build. */
@@ -34,8 +34,6 @@ class ProjectBuildTest
         </project>
         """;
     private static final String LIST = "META-INF/services/library.Plugin";
-
-    private final List<String> warnings = new ArrayList<>();
 
     @TempDir
     private Path root;
@@ -57,10 +55,9 @@ class ProjectBuildTest
     }
 
     @Test
-    void shouldWarnOfSourcesThatNeedANewerJavaThanThePomNames() throws IOException
+    void shouldRefuseSourcesThatNeedANewerJavaThanThePomNames()
     {
-        assertTrue(build(POM, "record First() { }").containsKey("toy/First.class"));
-        assertTrue(warnings.get(0).contains("newer Java than maven.compiler.release 11"), warnings::toString);
+        assertThrows(CodedException.class, () -> build(POM, "record First() { }"));
     }
 
     @ParameterizedTest
@@ -86,7 +83,7 @@ class ProjectBuildTest
             Map.of("toy/Old.class", new byte[0], LIST, "toy.Old".getBytes(UTF_8)));
         ZipFiles.write(target.resolve("toy.jar"), Map.of("toy/Old.class", new byte[0], "library/data.txt", new byte[0],
             LIST, "toy.Old\nlibrary.Own".getBytes(UTF_8)));
-        final Path jar = new ProjectBuild(root, root.resolve("work")).run(new ProjectFiles(root, warnings::add));
+        final Path jar = new ProjectBuild(root, root.resolve("work")).run(new ProjectFiles(root, System.out::println));
         return ZipFiles.read(jar, (path) -> !path.startsWith("META-INF/muster/"), 1 << 20);
     }
 

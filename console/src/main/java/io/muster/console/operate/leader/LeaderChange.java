@@ -135,17 +135,16 @@ final class LeaderChange
             out.println(ended(options, request.operation()));
             return;
         }
-        try (ControlProbe probeOrNull = states.areProbesAnswered() ? probe() : null)
+        try (ControlProbe probe = probe())
         {
             awaitPossible(target);
             final long beginNs = System.nanoTime();
             final long id = request.begin();
             final String newLeader = request.awaitLeader();
-            final ProbeCommands commands = probeOrNull == null ? new ProbeCommands() : probeOrNull.end();
-            final long gapMs = probeOrNull == null ? request.durationMs() : commands.longestMs();
+            final ProbeCommands commands = probe.end();
             report(new LeaderChangeResult(id, leader, newLeader, states.term(),
-                MasterStates.read(cluster).term(), gapMs, commands.resent(), commands.unanswered(),
-                probeOrNull != null), request.operation(), System.nanoTime() - beginNs);
+                MasterStates.read(cluster).term(), commands.longestMs(), commands.resent(), commands.unanswered()),
+                request.operation(), System.nanoTime() - beginNs);
         }
     }
 
@@ -230,9 +229,7 @@ final class LeaderChange
         }
         out.printf(Locale.ROOT, "%s leads (term %d), %.1f s after the request.%n",
             result.to(), result.termAfter(), durationNs / NS_PER_S);
-        out.printf(Locale.ROOT, result.isProbed() ?
-            "Commands waited for %d ms at most; %d were sent again, %d were lost.%n" :
-            "The new term began %d ms after the request. No probes were sent, since a master has an older build.%n",
+        out.printf(Locale.ROOT, "Commands waited for %d ms at most; %d were sent again, %d were lost.%n",
             result.gapMs(), result.commandsResent(), result.commandsLost());
     }
 }

@@ -13,7 +13,6 @@ import static io.muster.node.text.PlainJson.JSON;
  * @param gapMs          longest time that a command of the console waited for its reply.
  * @param commandsResent commands of the console that were sent again.
  * @param commandsLost   commands of the console that never received a reply.
- * @param isProbed       false if the console sent no commands. Then gapMs is the time from the request to the new term.
  */
 record LeaderChangeResult(
     long operation,
@@ -23,8 +22,7 @@ record LeaderChangeResult(
     long termAfter,
     long gapMs,
     int commandsResent,
-    int commandsLost,
-    boolean isProbed)
+    int commandsLost)
 {
     ObjectNode json()
     {

@@ -120,12 +120,6 @@ public final class LeaderChangeRequest
         return 3 * request.timeout().toMillis();
     }
 
-    /** Returns the time in the log from the request to the new term, after {@link #awaitLeader}. */
-    public long durationMs()
-    {
-        return operation.number("endedMs") - operation.number("beganMs");
-    }
-
     /** Reads the operation. While the leader changes, no master may reply; the request can be repeated. */
     private boolean read(final Supplier<Operation> reader)
     {

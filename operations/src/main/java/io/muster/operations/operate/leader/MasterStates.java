@@ -2,7 +2,6 @@ package io.muster.operations.operate.leader;
 
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.node.probe.ControlProbe;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
@@ -57,13 +56,6 @@ public final class MasterStates
         return masters.stream().filter(MasterState::isLeader)
             .max(Comparator.comparingLong((master) -> master.statusOrNull().term()))
             .orElseThrow(() -> new CodedException(ErrorCode.NOBODY_LEADS, "no master leads at the moment"));
-    }
-
-    /** True if all masters that reply have a build that knows probes. An older one counts them as malformed. */
-    public boolean areProbesAnswered()
-    {
-        return masters.stream().allMatch((master) ->
-            master.statusOrNull() == null || master.number("feature_level_supported") >= ControlProbe.FIRST_LEVEL);
     }
 
     /** Returns the follower with the longest log. */
