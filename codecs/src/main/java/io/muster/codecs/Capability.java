@@ -37,19 +37,7 @@ public enum Capability
     SERVICES(6),
     /** Tradable assets, escrow, reports of changed balances, and any asset as a reward. */
     ASSETS(6),
-    /** Renames of accounts and guilds, and mail to players. One step of the database adds the tables of both. */
-    RENAMES_AND_MAIL(6),
-    /** Passwords that are hashed in one normal form of Unicode. */
-    NORMALIZED_PASSWORDS(6),
-    /** Ids of the event stream that end with the time of the event. */
-    TIMED_EVENT_IDS(6),
 
-    /** Accounts with thousands of balances, which calls read on demand, and long calls and results. */
-    LARGE_ACCOUNTS(7),
-    /** Inboxes for sends and hooks, and failed work that keeps its cause, is listed, and returns to its sender. */
-    WAITING_WORK(7),
-    /** The random numbers of a refused call are kept for its next attempt. */
-    KEPT_DRAWS(7),
     /** Versions with an edition, and the history of the shapes of documents and timers in the store. */
     RELEASE_SHAPES(7),
     /** A requested change of the leader continues after an election that the wrong replica has won. */
@@ -72,8 +60,6 @@ public enum Capability
 
     /** Games whose instances are processes of an engine. */
     ENGINE_SERVERS(7),
-    /** Checks that keep deleted and invented accounts out of guilds and leaderboards. */
-    CHECKED_ACCOUNTS(7),
 
     /** The safe rules of the master for every cluster and every game, and the newest rules for every new instance. */
     ONE_BEHAVIOUR(8);

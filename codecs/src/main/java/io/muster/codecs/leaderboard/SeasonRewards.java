@@ -117,12 +117,6 @@ public record SeasonRewards(List<Tier> tiers)
         return text.toString().strip();
     }
 
-    /** Returns the rewards whose assets a world node of feature level 5 can read: ASCII letters, digits and _ . - */
-    public SeasonRewards withPlainAssets()
-    {
-        return new SeasonRewards(tiers.stream().filter((tier) -> tier.asset.matches(PLAIN_ASSET)).toList());
-    }
-
     /** Returns the amounts for a rank, sorted by asset. */
     public SortedMap<String, Long> ofRank(final int rank)
     {

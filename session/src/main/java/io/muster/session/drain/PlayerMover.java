@@ -62,7 +62,8 @@ public final class PlayerMover
             return;
         }
         final int target = emptiest();
-        if (target >= 0)
+        // A connection that has sent nothing may be that of a client which cannot read these messages.
+        if (target >= 0 && player.schemaVersion > 0)
         {
             rooms[target]--;
             publisher.sessionNodes(player, sessionNodes);

@@ -39,7 +39,7 @@ public final class Player
     /** The log position of the last query result; later results must not be older. */
     public long position;
     public int queries;
-    /** The schema version of the player's last frame. */
+    /** The schema version of the player's last frame, or 0 before the first. */
     public int schemaVersion;
     /** The deadline of the login or of the master's reply to it. */
     public long deadlineNs;

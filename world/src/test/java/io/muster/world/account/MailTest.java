@@ -227,11 +227,10 @@ class MailTest
     }
 
     @Test
-    void shouldRefuseWithoutAServerAndBeforeTheUpgradeIsFinalized()
+    void shouldRefuseWithoutAServer()
     {
-        node = world.start("mail.url", "print");
-        expect(RefusalCode.MAIL_UNAVAILABLE, world.forgot(ADA));
         node = world.start();
+        expect(RefusalCode.MAIL_UNAVAILABLE, world.forgot(ADA));
         expect(RefusalCode.MAIL_UNAVAILABLE, world.reset(ADA, "BBBBB-BBBBB", NEW_PASSWORD));
 
         assertFalse(assertThrows(CodedException.class, () -> world.start("mail.url", "smtp://ada:hunter2@example.org"))

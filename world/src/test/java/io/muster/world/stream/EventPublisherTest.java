@@ -63,7 +63,7 @@ class EventPublisherTest implements EventIntake
 
         assertEquals(CloudEvent.JSON.readTree("""
             {"specversion": "1.0", "type": "muster.match.ended.v1", "source": "/muster/master",
-            "id": "0000000000000000042", "sequence": "0000000000000000042", "time": "1970-01-01T00:00:01Z",
+            "id": "0000000000000000042-1000", "sequence": "0000000000000000042", "time": "1970-01-01T00:00:01Z",
             "partitionkey": "instance/5", "datacontenttype": "application/json",
             "data": {"instanceId": 5, "game": "arena", "matchId": 6, "queue": "duel", "playersTotal": 2, "players": [
             {"userId": 1, "accountId": 77, "seat": 0, "team": 0, "rank": 2}, {"userId": 2, "rank": 1}]}}
