@@ -28,6 +28,7 @@
         <module>match</module>
         <module>world</module>
         <module>client</module>
+        <module>bots</module>
         <module>operations</module>
         <module>replay-tools</module>
         <module>admin</module>
@@ -434,6 +435,11 @@
             <dependency>
                 <groupId>io.muster</groupId>
                 <artifactId>muster-client</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.muster</groupId>
+                <artifactId>muster-bots</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

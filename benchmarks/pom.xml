@@ -42,6 +42,10 @@
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
+            <artifactId>muster-bots</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
             <artifactId>muster-match</artifactId>
         </dependency>
         <dependency>

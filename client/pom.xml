@@ -9,7 +9,7 @@
         <version>0.6.0-SNAPSHOT</version>
     </parent>
     <artifactId>muster-client</artifactId>
-    <name>Muster client SDK and simulated players</name>
+    <name>Muster client SDK</name>
 
     <dependencies>
         <dependency>
@@ -25,10 +25,6 @@
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>
-        <dependency>
-            <groupId>org.hdrhistogram</groupId>
-            <artifactId>HdrHistogram</artifactId>
-        </dependency>
     </dependencies>
 
     <build>
@@ -36,6 +32,17 @@
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>build-helper-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>add-test-sources</id>
+                        <configuration>
+                            <sources>
+                                <source>../codecs/src/fuzz/java</source>
+                                <source>src/fake/java</source>
+                            </sources>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
@@ -63,7 +70,7 @@
                         </goals>
                         <configuration>
                             <skip>${sdk.docs.skip}</skip>
-                            <excludePackageNames>io.muster.client.simulation,io.muster.client.simulation.*,io.muster.client.wire</excludePackageNames>
+                            <excludePackageNames>io.muster.client.wire</excludePackageNames>
                             <doclint>none</doclint>
                             <detectOfflineLinks>false</detectOfflineLinks>
                             <locale>en</locale>

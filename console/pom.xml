@@ -35,6 +35,10 @@
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
+            <artifactId>muster-bots</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
             <artifactId>muster-match</artifactId>
         </dependency>
         <dependency>

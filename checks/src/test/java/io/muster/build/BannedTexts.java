@@ -50,7 +50,7 @@ final class BannedTexts
             .with("sleep"),
         ban("(?!benchmarks).*/src/main/java/.*(?<!NodeProcess.java)",
             "\\.printStackTrace\\(\\)", "an ErrorHandler, as NodeProcess has one").with("printStackTrace"),
-        ban("(codecs|master|session|game|client)/src/main/java/.*(?<!Node.java)",
+        ban("(codecs|master|session|game|client|bots)/src/main/java/.*(?<!Node.java)",
             "\\bSystem\\s*\\.\\s*(out|err|exit)\\b",
             "a counter, an ErrorHandler, or an exception that ends the process; a node's main passes the stream in")
             .with("System"),

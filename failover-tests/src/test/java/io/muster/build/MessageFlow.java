@@ -33,7 +33,7 @@ final class MessageFlow
 {
     /** The modules for each role in {@code semanticType}. */
     private static final Map<String, Set<String>> MODULES = Map.ofEntries(
-        Map.entry("player", Set.of("client")),
+        Map.entry("player", Set.of("client", "bots")),
         Map.entry("session", Set.of("session")),
         Map.entry("game", Set.of("game")),
         Map.entry("master", Set.of("master")),

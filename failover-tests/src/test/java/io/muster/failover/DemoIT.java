@@ -2,7 +2,7 @@ package io.muster.failover;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.muster.client.simulation.load.ResponseKind;
+import io.muster.bots.load.ResponseKind;
 import io.muster.console.Muster;
 import io.muster.console.load.page.ReportPage;
 import io.muster.console.load.run.LoadRun;

@@ -1,10 +1,10 @@
 package io.muster.failover;
 
+import io.muster.bots.PlayerSimulationResult;
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.PlayerSimulationResult;
-import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.load.PlayerSimulationThread;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;

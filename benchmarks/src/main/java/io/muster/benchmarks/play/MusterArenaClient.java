@@ -1,5 +1,6 @@
 package io.muster.benchmarks.play;
 
+import io.muster.bots.games.InstanceChoice;
 import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.Output;
@@ -7,7 +8,6 @@ import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.games.InstanceChoice;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;

@@ -1,8 +1,8 @@
 package io.muster.console.area;
 
+import io.muster.bots.realm.WanderResult;
+import io.muster.bots.realm.Wanderers;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.realm.WanderResult;
-import io.muster.client.simulation.realm.Wanderers;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;

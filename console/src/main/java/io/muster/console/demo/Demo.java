@@ -1,9 +1,9 @@
 package io.muster.console.demo;
 
+import io.muster.bots.PlayerSimulation;
+import io.muster.bots.PlayerSimulationResult;
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.PlayerSimulation;
-import io.muster.client.simulation.PlayerSimulationResult;
-import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.load.PlayerSimulationThread;
 import io.muster.console.load.ReportOption;

@@ -1,6 +1,6 @@
 package io.muster.console.load;
 
-import io.muster.client.simulation.bot.BotRun;
+import io.muster.bots.bot.BotRun;
 import io.muster.game.bot.BotScript;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.TextFile;

@@ -1,8 +1,8 @@
 package io.muster.console.load;
 
-import io.muster.client.simulation.PlayerSimulation;
-import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.client.simulation.load.ScriptStep;
+import io.muster.bots.PlayerSimulation;
+import io.muster.bots.PlayerSimulationSettings;
+import io.muster.bots.load.ScriptStep;
 import io.muster.node.error.ErrorCode;
 
 import java.util.LinkedHashMap;

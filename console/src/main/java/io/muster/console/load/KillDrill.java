@@ -1,8 +1,8 @@
 package io.muster.console.load;
 
+import io.muster.bots.PlayerSimulationResult;
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.PlayerSimulationResult;
-import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;

@@ -1,8 +1,8 @@
 package io.muster.console.load;
 
-import io.muster.client.simulation.PlayerSimulation;
-import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.client.simulation.load.LoadProfile;
+import io.muster.bots.PlayerSimulation;
+import io.muster.bots.PlayerSimulationSettings;
+import io.muster.bots.load.LoadProfile;
 import io.muster.console.command.OptionRange;
 import io.muster.match.expression.Values;
 import picocli.CommandLine.Model.CommandSpec;

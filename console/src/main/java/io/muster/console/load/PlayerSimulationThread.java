@@ -1,12 +1,12 @@
 package io.muster.console.load;
 
-import io.muster.client.simulation.PlayerSimulation;
-import io.muster.client.simulation.PlayerSimulationResult;
-import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.client.simulation.SimulationProgress;
-import io.muster.client.simulation.load.LoadProfile;
-import io.muster.client.simulation.phase.FaultPhase;
-import io.muster.client.simulation.phase.InputLatency;
+import io.muster.bots.PlayerSimulation;
+import io.muster.bots.PlayerSimulationResult;
+import io.muster.bots.PlayerSimulationSettings;
+import io.muster.bots.SimulationProgress;
+import io.muster.bots.load.LoadProfile;
+import io.muster.bots.phase.FaultPhase;
+import io.muster.bots.phase.InputLatency;
 
 import java.util.Map;
 import java.util.Queue;

@@ -1,6 +1,6 @@
 package io.muster.console.load;
 
-import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.load.page.ReportPage;
 import io.muster.console.load.run.ConcurrentRecorder;

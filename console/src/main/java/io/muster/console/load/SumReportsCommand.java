@@ -1,6 +1,6 @@
 package io.muster.console.load;
 
-import io.muster.client.simulation.PlayerSimulationResult;
+import io.muster.bots.PlayerSimulationResult;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.load.page.ReportPage;
 import io.muster.console.load.run.LoadRun;

@@ -1,9 +1,9 @@
 package io.muster.console.load;
 
+import io.muster.bots.load.ScriptAction;
+import io.muster.bots.load.ScriptStep;
 import io.muster.client.Player;
 import io.muster.client.request.InstanceOptions;
-import io.muster.client.simulation.load.ScriptAction;
-import io.muster.client.simulation.load.ScriptStep;
 import io.muster.codecs.GameTypes;
 
 import java.util.ArrayList;

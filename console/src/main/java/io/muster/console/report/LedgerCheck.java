@@ -1,7 +1,7 @@
 package io.muster.console.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.client.simulation.account.CoinCounts;
+import io.muster.bots.account.CoinCounts;
 import io.muster.node.Await;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.ProcessKind;

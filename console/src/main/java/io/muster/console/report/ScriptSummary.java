@@ -1,7 +1,7 @@
 package io.muster.console.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.simulation.bot.BotRun;
+import io.muster.bots.bot.BotRun;
 
 import java.util.Locale;
 import java.util.stream.Collectors;

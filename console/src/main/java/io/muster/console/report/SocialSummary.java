@@ -1,7 +1,7 @@
 package io.muster.console.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.simulation.social.SocialCounts;
+import io.muster.bots.social.SocialCounts;
 import org.HdrHistogram.Histogram;
 
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.muster.console.report;
 
-import io.muster.client.simulation.SimulationProgress;
+import io.muster.bots.SimulationProgress;
 
 import java.util.Locale;
 

@@ -1,10 +1,10 @@
 package io.muster.console.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.simulation.PlayerSimulationResult;
-import io.muster.client.simulation.account.CoinCounts;
-import io.muster.client.simulation.bot.BotRun;
-import io.muster.client.simulation.match.TicketCounts;
+import io.muster.bots.PlayerSimulationResult;
+import io.muster.bots.account.CoinCounts;
+import io.muster.bots.bot.BotRun;
+import io.muster.bots.match.TicketCounts;
 import io.muster.operations.local.LocalNode;
 
 import java.util.ArrayList;

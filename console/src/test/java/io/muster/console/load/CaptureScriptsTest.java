@@ -1,6 +1,6 @@
 package io.muster.console.load;
 
-import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.bots.PlayerSimulationSettings;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;

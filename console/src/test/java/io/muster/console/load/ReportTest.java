@@ -1,8 +1,8 @@
 package io.muster.console.load;
 
-import io.muster.client.simulation.load.LoadCount;
-import io.muster.client.simulation.load.LoadInterval;
-import io.muster.client.simulation.load.ResponseKind;
+import io.muster.bots.load.LoadCount;
+import io.muster.bots.load.LoadInterval;
+import io.muster.bots.load.ResponseKind;
 import io.muster.console.Muster;
 import io.muster.console.load.page.ReportPage;
 import io.muster.console.load.run.LoadRun;

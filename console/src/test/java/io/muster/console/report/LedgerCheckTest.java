@@ -2,7 +2,7 @@ package io.muster.console.report;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.simulation.account.CoinCounts;
+import io.muster.bots.account.CoinCounts;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

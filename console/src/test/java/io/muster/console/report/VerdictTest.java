@@ -1,7 +1,7 @@
 package io.muster.console.report;
 
-import io.muster.client.simulation.PlayerSimulationResult;
-import io.muster.client.simulation.match.TicketCounts;
+import io.muster.bots.PlayerSimulationResult;
+import io.muster.bots.match.TicketCounts;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.muster.failover.drill;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.simulation.PlayerSimulationResult;
+import io.muster.bots.PlayerSimulationResult;
 
 /**
  * The result of one fault. The names are the keys of the JSON report.

@@ -2,11 +2,11 @@ package io.muster.failover.drill;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.bots.PlayerSimulation;
+import io.muster.bots.PlayerSimulationResult;
+import io.muster.bots.PlayerSimulationSettings;
+import io.muster.bots.phase.FaultPhase;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.PlayerSimulation;
-import io.muster.client.simulation.PlayerSimulationResult;
-import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.client.simulation.phase.FaultPhase;
 import io.muster.console.load.PlayerSimulationThread;
 import io.muster.console.load.ReportOption;
 import io.muster.console.load.run.ConcurrentRecorder;

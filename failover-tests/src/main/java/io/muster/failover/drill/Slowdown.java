@@ -1,7 +1,7 @@
 package io.muster.failover.drill;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.simulation.phase.InputLatency;
+import io.muster.bots.phase.InputLatency;
 import io.muster.failover.fault.Fault;
 
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.muster.failover.drill;
 
-import io.muster.client.simulation.phase.InputLatency;
+import io.muster.bots.phase.InputLatency;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

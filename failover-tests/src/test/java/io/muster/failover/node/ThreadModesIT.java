@@ -1,9 +1,9 @@
 package io.muster.failover.node;
 
+import io.muster.bots.PlayerSimulation;
+import io.muster.bots.PlayerSimulationResult;
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.PlayerSimulation;
-import io.muster.client.simulation.PlayerSimulationResult;
-import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
 import io.muster.node.Await;

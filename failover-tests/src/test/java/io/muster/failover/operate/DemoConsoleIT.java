@@ -1,6 +1,6 @@
 package io.muster.failover.operate;
 
-import io.muster.client.simulation.load.ResponseKind;
+import io.muster.bots.load.ResponseKind;
 import io.muster.console.load.page.ReportPage;
 import io.muster.console.load.run.LoadRun;
 import io.muster.failover.MusterProcess;

@@ -1,7 +1,7 @@
 package io.muster.failover.operate;
 
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.Muster;
 import io.muster.console.load.PlayerSimulationThread;
 import io.muster.console.local.LocalAdminApi;

@@ -1,10 +1,10 @@
 package io.muster.failover.operate;
 
+import io.muster.bots.account.CoinCounts;
 import io.muster.build.FirstStart;
 import io.muster.client.Player;
 import io.muster.client.account.Credential;
 import io.muster.client.request.InstanceOptions;
-import io.muster.client.simulation.account.CoinCounts;
 import io.muster.client.store.Rating;
 import io.muster.client.ticket.TicketListener;
 import io.muster.client.ticket.TicketRequest;

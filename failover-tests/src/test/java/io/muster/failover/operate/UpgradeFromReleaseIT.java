@@ -1,7 +1,7 @@
 package io.muster.failover.operate;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.client.simulation.PlayerSimulation;
+import io.muster.bots.PlayerSimulation;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.upgrade.MusterBuilds;
 import io.muster.master.engine.settings.FeatureLevel;

@@ -1,6 +1,6 @@
 package io.muster.failover.shared;
 
-import io.muster.client.simulation.realm.Wanderers;
+import io.muster.bots.realm.Wanderers;
 import io.muster.codecs.RefusalCode;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;

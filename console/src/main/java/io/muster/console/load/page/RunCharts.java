@@ -1,7 +1,7 @@
 package io.muster.console.load.page;
 
-import io.muster.client.simulation.load.LoadCount;
-import io.muster.client.simulation.load.ResponseKind;
+import io.muster.bots.load.LoadCount;
+import io.muster.bots.load.ResponseKind;
 import io.muster.console.load.run.LoadTimeline;
 import io.muster.console.load.run.Measurements;
 import io.muster.console.load.run.ServerMetric;

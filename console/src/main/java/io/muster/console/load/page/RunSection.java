@@ -1,8 +1,8 @@
 package io.muster.console.load.page;
 
-import io.muster.client.simulation.PlayerSimulationResult;
-import io.muster.client.simulation.load.LoadCount;
-import io.muster.client.simulation.load.ResponseKind;
+import io.muster.bots.PlayerSimulationResult;
+import io.muster.bots.load.LoadCount;
+import io.muster.bots.load.ResponseKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
 import io.muster.console.load.run.LoadRun;

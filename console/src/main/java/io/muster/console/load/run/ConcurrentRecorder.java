@@ -2,9 +2,9 @@ package io.muster.console.load.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.client.simulation.load.LoadCount;
-import io.muster.client.simulation.load.LoadInterval;
+import io.muster.bots.PlayerSimulationSettings;
+import io.muster.bots.load.LoadCount;
+import io.muster.bots.load.LoadInterval;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.operations.local.LocalCluster;

@@ -1,6 +1,6 @@
 package io.muster.console.load.run;
 
-import io.muster.client.simulation.PlayerSimulationResult;
+import io.muster.bots.PlayerSimulationResult;
 import io.muster.node.error.ErrorCode;
 
 import java.util.ArrayList;

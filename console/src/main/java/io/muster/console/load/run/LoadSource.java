@@ -1,6 +1,6 @@
 package io.muster.console.load.run;
 
-import io.muster.client.simulation.PlayerSimulationResult;
+import io.muster.bots.PlayerSimulationResult;
 
 import java.util.UUID;
 

@@ -1,8 +1,8 @@
 package io.muster.failover.fault.dungeon;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.client.simulation.bot.BotRun;
+import io.muster.bots.PlayerSimulationSettings;
+import io.muster.bots.bot.BotRun;
 import io.muster.console.create.NewCommand;
 import io.muster.console.load.BotScriptFile;
 import io.muster.console.report.ScriptSummary;

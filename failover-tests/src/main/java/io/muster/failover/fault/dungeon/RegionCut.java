@@ -1,8 +1,8 @@
 package io.muster.failover.fault.dungeon;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.client.simulation.phase.FaultPhase;
+import io.muster.bots.PlayerSimulationSettings;
+import io.muster.bots.phase.FaultPhase;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;

@@ -1,6 +1,6 @@
 package io.muster.failover.fault.edge;
 
-import io.muster.client.simulation.phase.FaultPhase;
+import io.muster.bots.phase.FaultPhase;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;

@@ -1,6 +1,6 @@
 package io.muster.failover.fault.environment;
 
-import io.muster.client.simulation.phase.FaultPhase;
+import io.muster.bots.phase.FaultPhase;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;

@@ -1,8 +1,8 @@
 package io.muster.failover.fault.game;
 
+import io.muster.bots.realm.WanderResult;
+import io.muster.bots.realm.Wanderers;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.realm.WanderResult;
-import io.muster.client.simulation.realm.Wanderers;
 import io.muster.console.area.RealmCommand;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.store.StoreFault;

@@ -1,6 +1,6 @@
 package io.muster.failover.fault.game;
 
-import io.muster.client.simulation.PlayerSimulation;
+import io.muster.bots.PlayerSimulation;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.disk.ExpectedDiskErrors;
 import io.muster.failover.fault.environment.FaultRequirement;

@@ -2,9 +2,9 @@ package io.muster.failover.fault.overload;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.bots.PlayerSimulationSettings;
+import io.muster.bots.phase.FaultPhase;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.client.simulation.phase.FaultPhase;
 import io.muster.console.load.PlayerSimulationThread;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;

@@ -2,6 +2,7 @@ package io.muster.failover.fault.overload;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.Player;
@@ -9,7 +10,6 @@ import io.muster.client.PlayerListener;
 import io.muster.client.PlayerState;
 import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.codecs.RefusalCode;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;

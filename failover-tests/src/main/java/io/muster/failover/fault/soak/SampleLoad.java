@@ -1,10 +1,10 @@
 package io.muster.failover.fault.soak;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.bots.PlayerSimulationSettings;
+import io.muster.bots.realm.WanderResult;
+import io.muster.bots.realm.Wanderers;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.client.simulation.realm.WanderResult;
-import io.muster.client.simulation.realm.Wanderers;
 import io.muster.console.area.RealmCommand;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.service.MarketRelease;

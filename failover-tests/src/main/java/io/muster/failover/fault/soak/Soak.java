@@ -1,7 +1,7 @@
 package io.muster.failover.fault.soak;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.console.load.run.ConcurrentRecorder;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultRequirement;

@@ -1,6 +1,6 @@
 package io.muster.failover.fault.store;
 
-import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.codecs.RefusalCode;
 import io.muster.console.report.LedgerCheck;
 import io.muster.failover.fault.Fault;

@@ -1,6 +1,6 @@
 package io.muster.failover.fault.store;
 
-import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;

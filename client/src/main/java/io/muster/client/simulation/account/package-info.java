@@ -1,2 +1,0 @@
-/** The accounts of simulated players, and the check of their coins. Owned by the thread that polls the players. */
-package io.muster.client.simulation.account;

@@ -1,2 +1,0 @@
-/** The tickets of simulated players, and their ledger. The thread of the simulation owns them. */
-package io.muster.client.simulation.match;

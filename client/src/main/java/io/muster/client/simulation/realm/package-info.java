@@ -1,2 +1,0 @@
-/** Bots for the sample realm, which check its transfers. The thread that runs them owns everything. */
-package io.muster.client.simulation.realm;
