@@ -10,7 +10,7 @@ namespace Muster.Driver
 {
     /// <summary>
     /// Replies to each line of its input with the result of that step of client/scenarios.txt. Its arguments are the
-    /// address of a session node, and for TLS a file with the node's certificate. With --api it prints the SDK's API.
+    /// address of a session node, and for TLS a file with the node's certificate.
     /// With --storage and the folder of the releases it checks their stored logins. With --conversations it is
     /// the driver for client/conversations. With --unity before the address, a stand-in for Unity polls the clients.
     /// With --engine and a file it is an <see cref="EngineProbe"/>.
@@ -23,11 +23,6 @@ namespace Muster.Driver
         {
             Console.InputEncoding = Console.OutputEncoding = new UTF8Encoding(false);
 #if NET
-            if (arguments[0] == "--api")
-            {
-                PublicApi.Lines().ToList().ForEach(Console.WriteLine);
-                return;
-            }
             if (arguments[0] == "--conversations")
             {
                 ConversationDriver.Main();

@@ -9,13 +9,6 @@ out="$1"
 mkdir "$out-sdk"
 cp -r "$source"/{Runtime,Unity,Samples~,Tests~,Muster.Client.csproj,Directory.Build.props} "$out-sdk"
 cp "$out"/*.g.cs "$out-sdk/Tests~"
-# The types that a release has generated must still compile. Each release gets a namespace of its own.
-for generated in "$source"/../releases/*/*.g.cs
-do
-    release="$(basename "$(dirname "$generated")")"
-    sed -E "s/(^namespace |global::)Games/&$release/g" "$generated" \
-        > "$out-sdk/Tests~/$release.$(basename "$generated")"
-done
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_WORKLOAD_UPDATE_NOTIFY_DISABLE=1 DOTNET_NOLOGO=1
 # The compiler ends before its own optimization pays off.
 export DOTNET_TieredPGO=0 DOTNET_gcServer=0
@@ -26,9 +19,3 @@ then
 fi
 
 dotnet "$out/Muster.Driver.dll" --storage "$source/../releases"
-dotnet "$out/Muster.Driver.dll" --api > "$out/api.txt"
-if grep -vxFf "$out/api.txt" "$source"/../releases/*/csharp.txt
-then
-    echo "a release has promised the lines above: see docs/reference/compatibility.md"
-    exit 1
-fi

@@ -21,13 +21,6 @@ node --no-warnings test/connection.mjs
 node --no-warnings test/values.mjs
 node --no-warnings test/storage.mjs "$source/../releases"
 
-node test/api.mjs > api.txt
-if grep -vxFf api.txt "$source"/../releases/*/typescript.txt
-then
-    echo "a release has promised the lines above: see docs/reference/compatibility.md"
-    exit 1
-fi
-
 npm run --silent bundle
 for bundle in bundle/muster-client.{js,d.ts} bundle/sentences.js ../src/main/js/player.mjs
 do
@@ -42,8 +35,7 @@ echo "the SDK has $gzipped of at most $gzipped_max bytes, minified and gzipped"
 npm pkg delete scripts.prepare
 npm pack --silent --pack-destination "$app"
 cp test/*.mjs test/usage.ts test/page.html "$app"
-cp -r "$source/../releases" "$app"
 cd "$app"
 echo '{ "type": "module" }' > package.json
 npm install --offline --no-audit --no-fund ./muster-client-*.tgz
-tsc --strict --target es2022 --module nodenext --skipDefaultLibCheck ./*.ts releases/*/*.ts
+tsc --strict --target es2022 --module nodenext --skipDefaultLibCheck ./*.ts

@@ -3,7 +3,7 @@ package io.muster.codecs.seat;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 
-/** Maps the causes that schema version 5 tells apart to the codes that earlier clients and programs know. */
+/** Maps the reason for the end of a seat to a refusal. */
 public final class Causes
 {
     /** The first version of the schema in which each cause has its own code. */
@@ -11,30 +11,6 @@ public final class Causes
 
     private Causes()
     {
-    }
-
-    /** Returns the reason that versions before 5 give for the same cause. */
-    public static SeatReason earlier(final SeatReason reason)
-    {
-        return switch (reason)
-        {
-            case GAME_FAILED, CLOSED_BY_OPERATOR, NODE_DRAINED, ABANDONED -> SeatReason.INSTANCE_ENDED;
-            case OUTPUTS_OVERRUN, TRANSFERRED -> SeatReason.REMOVED_BY_GAME;
-            default -> reason;
-        };
-    }
-
-    /** Returns the code that versions before 5 give for the same cause. */
-    public static RefusalCode earlier(final RefusalCode code)
-    {
-        return switch (code)
-        {
-            case GAME_FAILED, INSTANCE_CLOSED -> RefusalCode.INSTANCE_ENDED;
-            case INSTANCE_UNAVAILABLE -> RefusalCode.GAME_NODES_FULL;
-            case KICKED -> RefusalCode.LOGGED_OUT;
-            case INSTANCE_LOCKED, ACCOUNT_REQUIRED -> RefusalCode.SEAT_DECLINED;
-            default -> code;
-        };
     }
 
     /** Returns the code that refuses a join or an input after a seat was closed for a reason. */

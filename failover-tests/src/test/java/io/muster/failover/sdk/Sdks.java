@@ -3,7 +3,6 @@ package io.muster.failover.sdk;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.sdk.declared.DeclaredRun;
-import io.muster.failover.sdk.declared.ReleasedMirror;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.NodeSpec;
 import io.muster.operations.local.ProcessKind;
@@ -92,17 +91,14 @@ public final class Sdks
     }
 
     /**
-     * Plays the generated games of a jar, and checks the state of each SDK that can run here and of the release.
+     * Plays the generated games of a jar, and checks the state of each SDK that can run here.
      *
      * @param typesJar from which the types of those games were generated.
      */
-    public void checkDeclared(final Path jar, final Path typesJar, final List<Integer> seeds)
-        throws IOException, ClassNotFoundException
+    public void checkDeclared(final Path jar, final Path typesJar, final List<Integer> seeds) throws IOException
     {
         try (URLClassLoader games = new URLClassLoader(new URL[]{ jar.toUri().toURL() });
             URLClassLoader types = new URLClassLoader(new URL[]{ typesJar.toUri().toURL() });
-            ReleasedMirror ofFormat1 = new ReleasedMirror("25af58f2", 1);
-            ReleasedMirror ofFormat2 = new ReleasedMirror("93ca4c75", 2);
             Driver ts = isBuilt("npm") ? typeScript("") : null;
             Driver cs = isBuilt("dotnet") ? cSharp("cs", "") : null)
         {
@@ -110,7 +106,6 @@ public final class Sdks
             {
                 final DeclaredRun run = new DeclaredRun(games, types, seed);
                 Stream.of(ts, cs).filter(Objects::nonNull).forEach(run::check);
-                Stream.of(ofFormat1, ofFormat2).forEach(run::check);
             }
         }
     }

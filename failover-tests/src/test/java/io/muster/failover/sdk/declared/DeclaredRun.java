@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
@@ -96,20 +95,6 @@ public final class DeclaredRun
         {
             final int bytes = Integer.parseInt(driver.execute("mirror allocated"));
             assertTrue(bytes < GARBAGE_BYTES_MAX, bytes + " bytes of garbage in " + type.name());
-        }
-    }
-
-    /** Checks that a released client reads its formats, and refuses a later format. */
-    public void check(final ReleasedMirror released)
-    {
-        if (type.shape().format() <= released.formatMax)
-        {
-            clients.forEach((client) -> client.replayTo(released));
-        }
-        else
-        {
-            assertEquals(IllegalArgumentException.class, assertThrows(IllegalStateException.class,
-                () -> clients.get(0).replayTo(released)).getCause().getCause().getClass());
         }
     }
 

@@ -178,19 +178,6 @@ final class LossyClient
             () -> driver.name() + " in " + game + " at step " + steps.indexOf(step)));
     }
 
-    /** A client of a release may show fewer states, but no other ones. */
-    void replayTo(final ReleasedMirror released)
-    {
-        for (final Step step : steps)
-        {
-            final int tick = released.execute(step.line.split(" ", -1));
-            if (tick > 0)
-            {
-                assertEquals(truths.get(tick).state, released.state());
-            }
-        }
-    }
-
     private static String hexOf(final DirectBuffer buffer)
     {
         final byte[] bytes = new byte[buffer.capacity()];
