@@ -216,7 +216,7 @@ final class RequestLoadPlayer implements PlayerListener
             become(RequestStep.LOGGING_OUT);
             player.logout();
         }
-        else if (nowNs - stepNs >= restNs && player.create(GAME_TYPE, 0) != 0)
+        else if (nowNs - stepNs >= restNs && player.rooms().create(GAME_TYPE) != 0)
         {
             timers.onRequestSent(nowNs);
             become(RequestStep.CREATING);

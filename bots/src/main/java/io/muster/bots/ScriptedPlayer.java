@@ -3,13 +3,13 @@ package io.muster.bots;
 import io.muster.bots.load.LoadCount;
 import io.muster.bots.load.ScriptStep;
 import io.muster.client.Client;
-import io.muster.client.FoundInstance;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.Refusal;
 import io.muster.client.UserDescription;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.player.Messages.Find;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.List;
@@ -97,7 +97,7 @@ final class ScriptedPlayer implements PlayerListener
             case SEAT -> takeSeat(step);
             case INPUT -> player.instanceId() == 0 ? skip() : send(step.bytes(), dueNs);
             case LEAVE -> player.instanceId() == 0 || request(player.leave(player.instanceId()));
-            case FIND -> query(player.find(step.gameType(), (int)step.number()));
+            case FIND -> find(step);
             case DESCRIBE -> query(player.describe());
             case LOGOUT -> logOut(nowNs);
         };
@@ -118,7 +118,7 @@ final class ScriptedPlayer implements PlayerListener
         {
             return instanceId != BEING_CREATED && request(player.join(instanceId, step.bytes()));
         }
-        if (request(player.create(step.gameType(), step.options())))
+        if (request(player.rooms().create(step.gameType(), step.options())))
         {
             creating = step.number();
             simulation.scriptInstances.put(creating, BEING_CREATED);
@@ -146,6 +146,14 @@ final class ScriptedPlayer implements PlayerListener
     }
 
     /** A query does not wait for the one before, since that would delay the inputs after it. */
+    private boolean find(final ScriptStep step)
+    {
+        timers.onQuerySent(simulation.nowNs());
+        player.request(new Find().gameType(step.gameType()).instancesMax((int)step.number()))
+            .whenComplete((found, refusal) -> timers.onQueryResult(simulation.nowNs()));
+        return true;
+    }
+
     private boolean query(final long queryId)
     {
         timers.onQuerySent(simulation.nowNs());
@@ -234,12 +242,6 @@ final class ScriptedPlayer implements PlayerListener
     {
         timers.onQueryResult(simulation.nowNs());
         finalCheck.onRefused(simulation.nowNs() + RETRY_NS);
-    }
-
-    @Override
-    public void onFound(final Player ignored, final long queryId, final List<FoundInstance> instances)
-    {
-        timers.onQueryResult(simulation.nowNs());
     }
 
     @Override

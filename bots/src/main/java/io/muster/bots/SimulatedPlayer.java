@@ -7,19 +7,20 @@ import io.muster.bots.games.InstanceChoice;
 import io.muster.bots.match.SimulatedTicket;
 import io.muster.bots.social.SocialPlayer;
 import io.muster.client.Client;
-import io.muster.client.FoundInstance;
 import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.PlayerState;
 import io.muster.client.Refusal;
 import io.muster.client.UserDescription;
+import io.muster.client.call.CallRefusedException;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.player.Messages.Find;
+import io.muster.codecs.player.Messages.Found;
 import io.muster.codecs.samples.MessageHeaderDecoder;
 import io.muster.game.typed.wire.GameShape;
 
-import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -336,10 +337,7 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
         {
             ledger.addRefusal("a query was refused", code, sentence);
         }
-        if (!stateCheck.onRefused(simulation.nowNs() + REST_NS) && step == PlayerStep.FINDING)
-        {
-            pause(REST_NS);
-        }
+        stateCheck.onRefused(simulation.nowNs() + REST_NS);
     }
 
     @Override
@@ -351,12 +349,17 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
         }
     }
 
-    @Override
-    public void onFound(final Player player, final long queryId, final List<FoundInstance> instances)
+    /** A search fails when its user is gone, which the listener's methods judge. */
+    private void onFound(final Found found, final Throwable failure)
     {
         timers.onQueryResult(simulation.nowNs());
-        awaitSeat(
-            step == PlayerStep.FINDING && !isStopping && InstanceChoice.request(player, strategy, instances, random));
+        if (failure instanceof CallRefusedException refusal && step == PlayerStep.FINDING &&
+            refusal.code() != RefusalCode.USER_UNKNOWN && !ExpectedRefusals.atQuery(refusal.code()))
+        {
+            ledger.addRefusal("a query was refused", refusal.code(), refusal.getMessage());
+        }
+        awaitSeat(found != null && step == PlayerStep.FINDING && !isStopping &&
+            InstanceChoice.request(player, strategy, found, random));
         if (step == PlayerStep.FINDING)
         {
             pause(REST_NS + (long)(random.nextDouble() * REST_NS));
@@ -485,10 +488,12 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
         {
             awaitSeat(InstanceChoice.joinOrCreate(player, strategy));
         }
-        else if (nowNs - stepNs >= restNs && player.find(strategy.gameType(), InstanceChoice.FIND_MAX) != 0)
+        else if (nowNs - stepNs >= restNs)
         {
             timers.onQuerySent(nowNs);
             become(PlayerStep.FINDING);
+            player.request(new Find().gameType(strategy.gameType()).instancesMax(InstanceChoice.FIND_MAX))
+                .whenComplete(this::onFound);
         }
     }
 

@@ -3,7 +3,6 @@ package io.muster.client;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 
-import java.util.List;
 import java.util.Set;
 
 /** Calls the listener of a player, and passes its exceptions to {@link CallbackFailures}. */
@@ -72,11 +71,6 @@ final class GuardedListener
     void onFrameRefused(final Player player, final RefusalCode code, final String sentence)
     {
         failures.run(() -> listener.onFrameRefused(player, new Refusal(code, sentence)));
-    }
-
-    void onFound(final Player player, final long queryId, final List<FoundInstance> instances)
-    {
-        failures.run(() -> listener.onFound(player, queryId, instances));
     }
 
     void onDescribed(final Player player, final long queryId, final UserDescription user)

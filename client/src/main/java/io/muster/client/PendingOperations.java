@@ -15,7 +15,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.ByteOrder;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -256,14 +255,6 @@ final class PendingOperations implements FacetChannel, CallChannel
             !player.facets().rooms.onRefused(queryId, code, sentence) && acceptResult(queryId))
         {
             listener.onQueryRefused(player, queryId, code, sentence);
-        }
-    }
-
-    void onFound(final long queryId, final List<FoundInstance> instances)
-    {
-        if (acceptResult(queryId))
-        {
-            listener.onFound(player, queryId, instances);
         }
     }
 

@@ -9,7 +9,6 @@ import io.muster.client.leaderboard.PlayerLeaderboards;
 import io.muster.client.moderation.PlayerReports;
 import io.muster.client.party.PlayerParty;
 import io.muster.client.profile.PlayerProfiles;
-import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.RequestWriter;
 import io.muster.client.room.PlayerRooms;
 import io.muster.client.service.PlayerServices;
@@ -19,16 +18,13 @@ import io.muster.client.ticket.PlayerTickets;
 import io.muster.client.version.PlayerVersions;
 import io.muster.client.wire.FrameListener;
 import io.muster.codecs.AttachedDecoder;
-import io.muster.codecs.GameTypes;
 import io.muster.codecs.InputBytesEncoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StateDecoder;
 import io.muster.codecs.WelcomeDecoder;
 import io.muster.codecs.player.Messages.DescribeUser;
-import io.muster.codecs.player.Messages.Find;
 import io.muster.codecs.player.PlainRequest;
-import io.muster.codecs.player.PlayerRequest;
 import io.muster.codecs.seat.RoomLimits;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -42,9 +38,9 @@ import java.util.concurrent.CompletableFuture;
  * A player that logs in, stays logged in across failures, joins instances and plays. Created by {@link Client#player}.
  * {@link Client#poll} runs it, and all methods must be called on the same thread. No method blocks.
  * <p>
- * A request ({@link #create}, {@link #join}, {@link #leave}) is applied once and has one reply, even if connections or
- * session nodes are lost. Up to eight requests may have no reply yet. Only one query ({@link #find}, {@link #describe})
- * is possible at a time. The methods return 0 if there are too many.
+ * A request, such as {@link #join} or {@link #leave}, is applied once and has one reply, even if connections or session
+ * nodes are lost. Up to eight requests may have no reply yet. Only one query, such as {@link #describe}, is possible at
+ * a time. The methods return 0 if there are too many.
  */
 public final class Player
 {
@@ -53,9 +49,6 @@ public final class Player
 
     /** Longest name before the session node cleans it, in bytes of UTF-8. */
     public static final int NAME_BYTES_MAX = 256;
-
-    /** Maximum number of instances in the result of {@link #find}. */
-    public static final int FOUND_MAX = 100;
 
     private static final byte[] NO_BYTES = {};
 
@@ -133,25 +126,6 @@ public final class Player
         client.failures().rethrow();
     }
 
-    /** Creates an instance with default options; see {@link #create(String, InstanceOptions)}. */
-    public long create(final String gameType, final int seatsMax)
-    {
-        return create(gameType, InstanceOptions.DEFAULT.seats(seatsMax));
-    }
-
-    /**
-     * Creates an instance and takes a seat in it; {@link PlayerListener#onSeatGranted} or
-     * {@link PlayerListener#onRequestRefused} follows.
-     *
-     * @param gameType 1 to 16 of {@code a-z 0-9 -}.
-     * @return the number of the request, or 0 if eight have no reply yet or the player is not logged in.
-     */
-    public long create(final String gameType, final InstanceOptions options)
-    {
-        final byte[] type = GameTypes.bytesOf(gameType);
-        return sendNow(pending.request(requests.message(), requests.create(type, options)));
-    }
-
     /** Takes a seat in an instance; see {@link #join(long, byte[])}. */
     public long join(final long instanceId)
     {
@@ -159,7 +133,8 @@ public final class Player
     }
 
     /**
-     * Takes a seat in an instance. The reply is the same as for {@link #create(String, InstanceOptions)}.
+     * Takes a seat in an instance; {@link PlayerListener#onSeatGranted} or {@link PlayerListener#onRequestRefused}
+     * follows.
      *
      * @param joinData up to 256 bytes about this player for the game.
      * @return the number of the request, or 0 if eight have no reply yet or the player is not logged in.
@@ -181,26 +156,6 @@ public final class Player
         return sendNow(pending.request(requests.message(), requests.leave(instanceId)));
     }
 
-    /** Searches for instances of a game with a free seat. */
-    public long find(final String gameType, final int instancesMax)
-    {
-        return find(gameType, instancesMax, InstanceFilter.ANY);
-    }
-
-    /**
-     * Searches for instances of a game with a free seat; {@link PlayerListener#onFound} or {@link
-     * PlayerListener#onQueryRefused} follows. The result is never older than the player's last event.
-     *
-     * @param instancesMax 1 to 100.
-     * @return the number of the query, or 0 if another one is pending or the player is not logged in.
-     */
-    public long find(final String gameType, final int instancesMax, final InstanceFilter filter)
-    {
-        require(instancesMax >= 1 && instancesMax <= FOUND_MAX, "a search returns 1 to 100 instances");
-        GameTypes.bytesOf(gameType); // Throws for a wrong name.
-        return query(new Find().gameType(gameType).instancesMax(instancesMax).conditions(filter.conditions));
-    }
-
     /**
      * Reads the state of this user in the master; {@link PlayerListener#onDescribed} or {@link
      * PlayerListener#onQueryRefused} follows.
@@ -209,13 +164,8 @@ public final class Player
      */
     public long describe()
     {
-        return query(new DescribeUser());
-    }
-
-    private long query(final PlayerRequest<?> query)
-    {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        return sendNow(pending.query(buffer, query.encode(buffer, 0, 0)));
+        return sendNow(pending.query(buffer, new DescribeUser().encode(buffer, 0, 0)));
     }
 
     /**

@@ -4,7 +4,6 @@ import io.muster.client.account.PlayerAccount;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -90,7 +89,7 @@ public interface PlayerListener
     {
     }
 
-    /** A find or describe was refused. */
+    /** A describe was refused. */
     default void onQueryRefused(
         final Player player, final long queryId, final RefusalCode code, final String sentence)
     {
@@ -98,11 +97,6 @@ public interface PlayerListener
 
     /** An input or an unknown frame was refused. Inputs are sent again while the player has its seat. */
     default void onFrameRefused(final Player player, final Refusal cause)
-    {
-    }
-
-    /** The result of {@link Player#find}: instances with a free seat, oldest first. */
-    default void onFound(final Player player, final long queryId, final List<FoundInstance> instances)
     {
     }
 

@@ -5,7 +5,6 @@ import io.muster.client.wire.FrameListener;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedDecoder;
 import io.muster.codecs.ClosingDecoder;
-import io.muster.codecs.FoundDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -25,9 +24,7 @@ import io.muster.codecs.player.RetryRule;
 import org.agrona.DirectBuffer;
 
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
@@ -59,7 +56,6 @@ final class SessionAdapter
         handlers.onRefused(this::on);
         handlers.onClosing(this::on);
         handlers.onSessionHeartbeat((it) -> session.onHeartbeat(it.clientNs()));
-        handlers.onFound(this::on);
         handlers.onUserDescribed(this::on);
         handlers.onSeatGranted((it) -> player.seatEvents().on(it));
         handlers.onSeatClosed((it) -> player.seatEvents().on(it));
@@ -238,16 +234,6 @@ final class SessionAdapter
             player.pending().onFrameRefused(code);
             session.onRefused(code, message.sentence());
         }
-    }
-
-    private void on(final FoundDecoder message)
-    {
-        final List<FoundInstance> instances = new ArrayList<>();
-        for (final FoundDecoder.InstancesDecoder it : message.instances())
-        {
-            instances.add(new FoundInstance(it.instanceId(), it.seatsTaken(), it.seatsMax()));
-        }
-        player.pending().onFound(message.queryId(), instances);
     }
 
     private void on(final UserDescribedDecoder message)

@@ -50,7 +50,7 @@
  *     {
  *         if (!resumed)
  *         {
- *             player.create("arena", 0);
+ *             player.rooms().create("arena");
  *         }
  *     }
  *

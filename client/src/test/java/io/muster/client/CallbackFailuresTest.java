@@ -49,7 +49,7 @@ class CallbackFailuresTest
         });
         player.login("ada");
         fixture.await(() -> player.state() == PlayerState.ATTACHED);
-        player.create("arena", 0);
+        player.rooms().create("arena");
 
         final List<Throwable> thrown = new ArrayList<>();
         while (outputs.size() < 3)

@@ -87,7 +87,7 @@ final class PlayerFixture implements AutoCloseable
     void joinArena()
     {
         login();
-        player.create("arena", 0);
+        player.rooms().create("arena");
         await(() -> listener.calls.contains("attached"));
     }
 

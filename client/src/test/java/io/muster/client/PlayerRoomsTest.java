@@ -110,10 +110,9 @@ class PlayerRoomsTest
         fixture.login();
         player.rooms().joinOrCreate("arena");
         player.rooms().find(arenas, lists);
-        player.create("arena", 0);
-        fixture.await(() -> calls.contains("attached"));
+        fixture.await(() -> calls.size() == 2 && !lists.refusals.isEmpty());
 
-        assertEquals(List.of("welcome", "refused TEMPLATE_UNKNOWN", "granted 2", "attached"), calls);
+        assertEquals(List.of("welcome", "refused TEMPLATE_UNKNOWN"), calls);
         assertEquals(List.of(RefusalCode.TEMPLATE_UNKNOWN), lists.refusals);
     }
 

@@ -3,12 +3,11 @@ package io.muster.client;
 import io.muster.client.fake.FakeServers;
 import io.muster.client.fake.FakeSessionNode;
 import io.muster.client.fake.FrameFault;
-import io.muster.codecs.CreateDecoder;
+import io.muster.codecs.CreateRoomDecoder;
+import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.EventAckDecoder;
-import io.muster.codecs.FindDecoder;
 import io.muster.codecs.InputDecoder;
 import io.muster.codecs.JoinDecoder;
-import io.muster.codecs.Keyword;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.samples.ArenaMoveEncoder;
 import io.muster.codecs.samples.MessageHeaderEncoder;
@@ -45,23 +44,25 @@ class PlayerSeatTest
     void shouldRepeatARequestThatTheMasterHasNotApplied()
     {
         fixture.login();
-        first.next(CreateDecoder.TEMPLATE_ID, FrameFault.CUT_BEFORE);
-        player.create("arena", 0);
+        first.next(CreateRoomDecoder.TEMPLATE_ID, FrameFault.CUT_BEFORE);
+        player.rooms().create("arena");
         fixture.await(() -> player.instanceId() != 0);
 
         assertEquals(List.of(1L), servers.user().applied);
-        assertEquals(2, first.received(CreateDecoder.TEMPLATE_ID) + second.received(CreateDecoder.TEMPLATE_ID));
+        assertEquals(2,
+            first.received(CreateRoomDecoder.TEMPLATE_ID) + second.received(CreateRoomDecoder.TEMPLATE_ID));
     }
 
     @Test
     void shouldNotRepeatARequestThatTheMasterHasApplied()
     {
         fixture.login();
-        first.next(CreateDecoder.TEMPLATE_ID, FrameFault.CUT_AFTER);
-        player.create("arena", 0);
+        first.next(CreateRoomDecoder.TEMPLATE_ID, FrameFault.CUT_AFTER);
+        player.rooms().create("arena");
         fixture.await(() -> player.instanceId() != 0);
 
-        assertEquals(1, first.received(CreateDecoder.TEMPLATE_ID) + second.received(CreateDecoder.TEMPLATE_ID));
+        assertEquals(1,
+            first.received(CreateRoomDecoder.TEMPLATE_ID) + second.received(CreateRoomDecoder.TEMPLATE_ID));
         assertEquals(1, listener.calls.stream().filter("granted 1"::equals).count());
     }
 
@@ -69,8 +70,8 @@ class PlayerSeatTest
     void shouldRepeatARequestWithTheSameNumberAfterATimeoutOfTheMaster()
     {
         fixture.login();
-        first.next(CreateDecoder.TEMPLATE_ID, FrameFault.UNAVAILABLE);
-        player.create("arena", 0);
+        first.next(CreateRoomDecoder.TEMPLATE_ID, FrameFault.UNAVAILABLE);
+        player.rooms().create("arena");
         fixture.await(() -> listener.calls.contains("attached"));
 
         assertEquals(List.of("welcome", "granted 1", "attached"), listener.calls);
@@ -86,10 +87,10 @@ class PlayerSeatTest
             assertEquals(requestSeq, player.join(12_345));
         }
         assertEquals(0, player.join(12_345));
-        assertEquals(0, player.create("arena", 0));
+        assertEquals(0, player.rooms().create("arena"));
 
         fixture.await(() -> listener.calls.size() == 9);
-        assertEquals(9, player.create("arena", 0));
+        assertEquals(9, player.rooms().create("arena"));
         fixture.await(() -> listener.calls.contains("granted 9"));
         assertEquals(List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L), servers.user().applied);
     }
@@ -133,33 +134,17 @@ class PlayerSeatTest
     void shouldRepeatAQueryWithoutAResult()
     {
         fixture.login();
-        first.next(FindDecoder.TEMPLATE_ID, FrameFault.IGNORE);
-        player.find("arena", 10, InstanceFilter.ANY.word("hall", "small").number("ends-tick", -1, 9).tag("fresh"));
-        fixture.await(() -> first.received(FindDecoder.TEMPLATE_ID) == 1);
-        assertEquals(0, player.find("arena", 10, InstanceFilter.ANY.tag("other")), "one at a time");
+        first.next(DescribeUserDecoder.TEMPLATE_ID, FrameFault.IGNORE);
+        player.describe();
+        fixture.await(() -> first.received(DescribeUserDecoder.TEMPLATE_ID) == 1);
+        assertEquals(0, player.describe(), "one at a time");
         for (int i = 0; i < 10; i++)
         {
             fixture.advance(400); // In small steps, so that heartbeats continue.
         }
-        fixture.await(() -> listener.calls.contains("found"));
+        fixture.await(() -> listener.calls.size() == 2);
 
-        assertEquals(2, first.received(FindDecoder.TEMPLATE_ID));
-        assertEquals(
-            List.of("hall EQUAL " + Keyword.of("small") + " 0", "ends-tick RANGE -1 9", "fresh TAGGED 0 0"),
-            servers.conditions);
-    }
-
-    @Test
-    void shouldRejectASearchWithTooManyOrInvalidConditions()
-    {
-        InstanceFilter filter = InstanceFilter.ANY;
-        for (int i = 0; i < InstanceFilter.CONDITIONS_MAX; i++)
-        {
-            filter = filter.number("elo", 0, i);
-        }
-        final InstanceFilter all = filter;
-        assertThrows(IllegalArgumentException.class, () -> all.tag("ranked"));
-        assertThrows(IllegalArgumentException.class, () -> InstanceFilter.ANY.word("hall", "Not a word"));
+        assertEquals(2, first.received(DescribeUserDecoder.TEMPLATE_ID));
     }
 
     @Test

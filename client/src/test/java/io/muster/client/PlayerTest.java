@@ -133,7 +133,7 @@ class PlayerTest
 
         assertNotEquals(userId, player.userId());
         assertEquals(0, player.instanceId());
-        assertEquals(1, player.create("arena", 0));
+        assertEquals(1, player.rooms().create("arena"));
     }
 
     @Test

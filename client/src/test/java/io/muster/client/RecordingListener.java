@@ -11,7 +11,6 @@ final class RecordingListener implements PlayerListener
 {
     final List<String> calls = new ArrayList<>();
     final List<Long> outputs = new ArrayList<>();
-    List<FoundInstance> found = List.of();
     UserDescription described;
     String sentence = "";
 
@@ -59,13 +58,6 @@ final class RecordingListener implements PlayerListener
     {
         calls.add("refused " + cause.code());
         this.sentence = cause.sentence();
-    }
-
-    @Override
-    public void onFound(final Player player, final long queryId, final List<FoundInstance> instances)
-    {
-        calls.add("found");
-        found = instances;
     }
 
     @Override

@@ -81,7 +81,7 @@ class SeatLifeTest
     {
         fixture.joinArena();
         player.leave(player.instanceId());
-        player.create("arena", 0);
+        player.rooms().create("arena");
         fixture.await(() -> servers.user().ackedEventSeq == 3);
         servers.user().ackedEventSeq = 0;
 

@@ -62,6 +62,7 @@ import io.muster.codecs.WelcomeEncoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.fuzz.FrameMutator;
 import io.muster.codecs.match.PlayerAttributes;
+import io.muster.codecs.player.Messages.Find;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Tag;
@@ -161,7 +162,7 @@ class SessionAdapterFuzzTest implements PlayerListener
             player.tickets().submit(new TicketRequest(TICKET, "duel", new PlayerAttributes()), new TicketListener()
             {
             });
-            player.find("arena", 1);
+            player.request(new Find().gameType("arena").instancesMax(1));
             player.join(INSTANCE);
             player.input(buffer, 0, 1);
             player.store().balances();

@@ -173,7 +173,7 @@ public abstract class FailoverTest
         try (TestCluster client = new TestCluster(cluster))
         {
             final TestPlayer host = client.login("talker");
-            host.player().create("lobby", 0);
+            host.player().rooms().create("lobby");
             client.await(host::isSeated, host);
 
             players.recordKill();
@@ -197,7 +197,7 @@ public abstract class FailoverTest
         {
             final TestPlayer host = new TestPlayer(client, "lobby-host");
             Await.until(20, host::toString, () -> client.poll(System.nanoTime()) >= 0 && host.isWelcome());
-            host.player().create("lobby", 0);
+            host.player().rooms().create("lobby");
             Await.until(20, host::toString, () -> client.poll(System.nanoTime()) >= 0 && host.isSeated());
         }
     }

@@ -184,7 +184,7 @@ class FirstHourIT
     private TestPlayer creator(final String name, final String output)
     {
         final TestPlayer player = login(name);
-        player.player().create("my-game", 0);
+        player.player().rooms().create("my-game");
         Await.until(SHOWN_S, () -> player + " to receive " + output + "\n" + gameLogs(),
             () -> poll() && player.shown().equals(output));
         return player;

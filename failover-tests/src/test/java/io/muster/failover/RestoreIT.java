@@ -69,7 +69,7 @@ class RestoreIT
                 assertNotEquals(historyId, historyOf(cluster));
                 cluster.nodes().forEach(cluster::awaitHealthy);
                 final TestPlayer bob = new TestPlayer(client, "bob");
-                ada.player().create("lobby", 0);
+                ada.player().rooms().create("lobby");
                 await(client, () -> ada.isSeated() && bob.isWelcome());
                 assertTrue(ada.player().instanceId() > IDS_SKIPPED && bob.player().userId() > IDS_SKIPPED);
             }

@@ -8,6 +8,7 @@ import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
+import io.muster.client.request.InstanceOptions;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import org.HdrHistogram.Histogram;
@@ -157,7 +158,7 @@ final class EchoPlayers implements AutoCloseable
             retryNs = nowNs + RETRY_NS;
             if (host == null)
             {
-                player.create(EchoGame.NAME, EchoGame.SEATS);
+                player.rooms().create(EchoGame.NAME, InstanceOptions.DEFAULT.seats(EchoGame.SEATS));
             }
             else if (host.player.instanceId() != 0)
             {

@@ -7,6 +7,7 @@ import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
+import io.muster.client.request.InstanceOptions;
 import io.muster.codecs.RefusalCode;
 import org.HdrHistogram.Histogram;
 
@@ -128,7 +129,7 @@ final class JoiningPlayers implements AutoCloseable
             if (isLoggedIn && player.instanceId() == 0 && nowNs - retryNs >= 0)
             {
                 retryNs = nowNs + RETRY_NS;
-                player.create(EchoGame.NAME, EchoGame.SEATS);
+                player.rooms().create(EchoGame.NAME, InstanceOptions.DEFAULT.seats(EchoGame.SEATS));
             }
         }
 

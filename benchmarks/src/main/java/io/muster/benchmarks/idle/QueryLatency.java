@@ -2,11 +2,11 @@ package io.muster.benchmarks.idle;
 
 import io.muster.client.Client;
 import io.muster.client.ClientSettings;
-import io.muster.client.FoundInstance;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.PlayerState;
 import io.muster.client.SessionNode;
+import io.muster.codecs.player.Messages.Find;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import org.HdrHistogram.Histogram;
@@ -58,7 +58,7 @@ final class QueryLatency implements PlayerListener
             pollUntil(() -> System.nanoTime() - pauseEndNs >= 0);
             isAnswered = false;
             sentNs = System.nanoTime();
-            player.find("arena", 1);
+            player.request(new Find().gameType("arena").instancesMax(1)).thenRun(this::onFound);
             pollUntil(() -> isAnswered);
         }
         player.logout();
@@ -82,8 +82,7 @@ final class QueryLatency implements PlayerListener
         }
     }
 
-    @Override
-    public void onFound(final Player found, final long queryId, final List<FoundInstance> instances)
+    private void onFound()
     {
         latencyNs.recordValue(System.nanoTime() - sentNs);
         isAnswered = true;

@@ -8,10 +8,12 @@ import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
+import io.muster.client.request.InstanceOptions;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.player.Messages.Find;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.LocalCluster;
@@ -180,11 +182,12 @@ final class MusterArenaClient implements ArenaClient
 
         private void awaitRound()
         {
-            sdk.find(game, InstanceChoice.FIND_MAX);
+            sdk.request(new Find().gameType(game).instancesMax(InstanceChoice.FIND_MAX));
             isWaiting = true;
             if (members.stream().allMatch((member) -> member.isWaiting))
             {
-                members.get(0).request(() -> members.get(0).sdk.create(game, ArenaLoad.SEATS));
+                members.get(0).request(() -> members.get(0).sdk.rooms().create(game,
+                    InstanceOptions.DEFAULT.seats(ArenaLoad.SEATS)));
             }
         }
 

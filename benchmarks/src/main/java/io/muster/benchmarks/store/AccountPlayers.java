@@ -7,6 +7,7 @@ import io.muster.client.PlayerListener;
 import io.muster.client.Refusal;
 import io.muster.client.SessionNode;
 import io.muster.client.account.Credential;
+import io.muster.client.request.InstanceOptions;
 import io.muster.codecs.RefusalCode;
 import io.muster.node.error.ErrorCode;
 import org.HdrHistogram.Histogram;
@@ -98,7 +99,7 @@ final class AccountPlayers implements AutoCloseable
             {
                 if (!resumed)
                 {
-                    player.create(gameType, JoinGame.SEATS);
+                    player.rooms().create(gameType, InstanceOptions.DEFAULT.seats(JoinGame.SEATS));
                 }
             }
 

@@ -1,8 +1,8 @@
 package io.muster.bots.games;
 
-import io.muster.client.FoundInstance;
 import io.muster.client.Player;
 import io.muster.client.request.InstanceOptions;
+import io.muster.codecs.player.Messages.Found;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -36,9 +36,11 @@ public final class InstanceChoice
      * @return true if a request was sent.
      */
     public static boolean request(
-        final Player player, final GameStrategy strategy, final List<FoundInstance> instances, final Random random)
+        final Player player, final GameStrategy strategy, final Found found, final Random random)
     {
-        return instances.isEmpty() ? random.nextInt(strategy.createsOneIn()) == 0 && player.create(strategy.gameType(),
-            OPTIONS) != 0 : player.join(instances.get(random.nextInt(instances.size())).instanceId(), JOIN_DATA) != 0;
+        final List<Found.InstancesEntry> instances = found.instances();
+        return instances.isEmpty() ?
+            random.nextInt(strategy.createsOneIn()) == 0 && player.rooms().create(strategy.gameType(), OPTIONS) != 0 :
+            player.join(instances.get(random.nextInt(instances.size())).instanceId(), JOIN_DATA) != 0;
     }
 }

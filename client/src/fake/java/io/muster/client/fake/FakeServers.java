@@ -1,8 +1,8 @@
 package io.muster.client.fake;
 
 import io.muster.codecs.AnnounceTypesDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CheckInDecoder;
-import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreatePartyDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.DescribeUserDecoder;
@@ -84,9 +84,6 @@ public final class FakeServers implements AutoCloseable
 
     /** Session nodes. */
     public final List<FakeSessionNode> nodes = new ArrayList<>();
-
-    /** Conditions of searches, in the order in which they arrived. */
-    public final List<String> conditions = new ArrayList<>();
 
     /** World nodes. */
     public final FakeWorld world;
@@ -200,7 +197,14 @@ public final class FakeServers implements AutoCloseable
             case CreateRoomDecoder.TEMPLATE_ID ->
             {
                 final CreateRoomDecoder room = new CreateRoomDecoder().wrapAndApplyHeader(frame, 0, header);
-                joinOrCreate(connection.user, room.requestSeq(), room.gameType());
+                if (room.joinsExisting() == BooleanType.TRUE)
+                {
+                    joinOrCreate(connection.user, room.requestSeq(), room.gameType());
+                }
+                else
+                {
+                    create(connection.user, room);
+                }
             }
             case TravelDecoder.TEMPLATE_ID ->
             {
@@ -215,8 +219,6 @@ public final class FakeServers implements AutoCloseable
             case LogoutDecoder.TEMPLATE_ID -> logout(connection);
             case PlayerHeartbeatDecoder.TEMPLATE_ID -> replies.heartbeat(
                 connection, new PlayerHeartbeatDecoder().wrapAndApplyHeader(frame, 0, header).clientNs());
-            case CreateDecoder.TEMPLATE_ID ->
-                create(connection.user, new CreateDecoder().wrapAndApplyHeader(frame, 0, header));
             case JoinDecoder.TEMPLATE_ID ->
                 join(connection.user, new JoinDecoder().wrapAndApplyHeader(frame, 0, header));
             case LeaveDecoder.TEMPLATE_ID ->
@@ -243,8 +245,8 @@ public final class FakeServers implements AutoCloseable
     void refuseUnavailable(final FakeConnection connection, final int templateId, final DirectBuffer frame)
     {
         header.wrap(frame, 0);
-        final boolean isRequest = templateId == CreateDecoder.TEMPLATE_ID || templateId == JoinDecoder.TEMPLATE_ID ||
-            templateId == LeaveDecoder.TEMPLATE_ID;
+        final boolean isRequest = templateId == CreateRoomDecoder.TEMPLATE_ID ||
+            templateId == JoinDecoder.TEMPLATE_ID || templateId == LeaveDecoder.TEMPLATE_ID;
         final long seq = isRequest ? frame.getLong(MessageHeaderDecoder.ENCODED_LENGTH) : 0;
         replies.refused(connection, seq, 0, RefusalCode.MASTER_UNAVAILABLE);
     }
@@ -314,7 +316,7 @@ public final class FakeServers implements AutoCloseable
         connection.close();
     }
 
-    private void create(final FakeUser user, final CreateDecoder message)
+    private void create(final FakeUser user, final CreateRoomDecoder message)
     {
         if (isNew(user, message.requestSeq()))
         {
@@ -386,8 +388,6 @@ public final class FakeServers implements AutoCloseable
     private void find(final FakeConnection connection, final FindDecoder message)
     {
         final String gameType = message.gameType();
-        message.conditions().forEach((it) -> conditions.add(
-            Keyword.text(it.field()) + " " + it.test() + " " + it.low() + " " + it.high()));
         final List<FakeInstance> found = open(gameType).limit(message.instancesMax()).toList();
         replies.found(connection, message.queryId(), found);
     }

@@ -2,7 +2,6 @@ package io.muster.client.request;
 
 import io.muster.codecs.AttributeGroupEncoder;
 import io.muster.codecs.AttributeKind;
-import io.muster.codecs.CreateEncoder;
 import io.muster.codecs.CreateRoomEncoder;
 import io.muster.codecs.Keyword;
 
@@ -70,18 +69,6 @@ public final class InstanceOptions
     {
         require(bytes.length <= RequestWriter.JOIN_BYTES_MAX, "data of a player who joins has at most 256 bytes");
         return new InstanceOptions(seatsMax, attributes, parameters, bytes.clone());
-    }
-
-    void encode(final CreateEncoder message)
-    {
-        message.seatsMax((short)seatsMax);
-        final CreateEncoder.AttributesEncoder group = message.attributesCount(attributes.size());
-        for (int i = 0; i < attributes.size(); i++)
-        {
-            final Attribute attribute = attributes.get(i);
-            group.next().name(attribute.name).value(attribute.value).kind(attribute.kind);
-        }
-        message.putParameters(parameters, 0, parameters.length).putJoinData(joinData, 0, joinData.length);
     }
 
     void encode(final CreateRoomEncoder message)

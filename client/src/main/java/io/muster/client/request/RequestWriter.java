@@ -1,7 +1,6 @@
 package io.muster.client.request;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.CreateEncoder;
 import io.muster.codecs.CreateRoomEncoder;
 import io.muster.codecs.JoinBytesEncoder;
 import io.muster.codecs.JoinEncoder;
@@ -22,7 +21,6 @@ public final class RequestWriter
     public static final int JOIN_BYTES_MAX = JoinBytesEncoder.lengthMaxValue();
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final CreateEncoder create = new CreateEncoder();
     private final JoinEncoder join = new JoinEncoder();
     private final LeaveEncoder leave = new LeaveEncoder();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(0);
@@ -43,12 +41,6 @@ public final class RequestWriter
     public DirectBuffer message()
     {
         return buffer;
-    }
-
-    public int create(final byte[] gameType, final InstanceOptions options)
-    {
-        options.encode(create.wrapAndApplyHeader(buffer, 0, header).putGameType(gameType, 0));
-        return create.limit();
     }
 
     public int join(final long instanceId, final byte[] joinData)

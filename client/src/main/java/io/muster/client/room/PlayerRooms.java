@@ -5,7 +5,7 @@ import io.muster.client.request.InstanceOptions;
 /**
  * Finds and enters rooms. A room is an instance of a game, as players see it.
  * <p>
- * Each method that enters a room is a request like {@code Player.create}. It returns the number of the request, or 0 if
+ * Each method that enters a room is a request like {@code Player.join}. It returns the number of the request, or 0 if
  * eight have no reply yet or the player is not logged in. The player's listener gets {@code onSeatGranted} or {@code
  * onRequestRefused}.
  */
@@ -22,6 +22,18 @@ public interface PlayerRooms
      * room if there is none. Two players who call this at once share one room.
      */
     long joinOrCreate(String gameType, InstanceOptions options);
+
+    /** Creates a listed room with the default options. */
+    default long create(final String gameType)
+    {
+        return create(gameType, InstanceOptions.DEFAULT);
+    }
+
+    /** Creates a listed room without a code. */
+    default long create(final String gameType, final InstanceOptions options)
+    {
+        return create(gameType, options, RoomAccess.LISTED);
+    }
 
     /** Creates a room and takes a seat in it. {@code Player.roomCode} then returns its code. */
     long create(String gameType, InstanceOptions options, RoomAccess access);

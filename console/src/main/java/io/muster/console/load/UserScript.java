@@ -2,7 +2,6 @@ package io.muster.console.load;
 
 import io.muster.bots.load.ScriptAction;
 import io.muster.bots.load.ScriptStep;
-import io.muster.client.Player;
 import io.muster.client.request.InstanceOptions;
 import io.muster.codecs.GameTypes;
 
@@ -17,6 +16,7 @@ import java.util.function.Consumer;
  */
 final class UserScript
 {
+    private static final int FOUND_MAX = 100;
     private static final byte[] NO_BYTES = {};
     private static final long NONE = -1;
 
@@ -108,7 +108,7 @@ final class UserScript
     void onFind(final String gameType, final int instancesMax)
     {
         GameTypes.bytesOf(gameType);
-        final int limit = Math.max(1, Math.min(Player.FOUND_MAX, instancesMax));
+        final int limit = Math.max(1, Math.min(FOUND_MAX, instancesMax));
         add(new ScriptStep(atNs, ScriptAction.FIND, limit, gameType, null, null));
     }
 

@@ -106,7 +106,7 @@ class EndlessGameIT
     {
         final SeatedPlayer guest = new SeatedPlayer(client, name);
         await(() -> guest.isWelcome, guest);
-        guest.player.create("endless", 0);
+        guest.player.rooms().create("endless");
         await(() -> guest.player.instanceId() != 0, guest);
         return guest;
     }

@@ -68,7 +68,7 @@ class FatalFaultIT
     void shouldEndOnlyTheInstanceOfAStoppedStepAndReplayIt(final String order, final String cause)
     {
         final TestPlayer player = cluster.login(order);
-        player.player().create(Puppet.NAME, 0);
+        player.player().rooms().create(Puppet.NAME);
         cluster.await(player::isSeated, player);
         final long instanceId = player.player().instanceId();
 
@@ -91,7 +91,7 @@ class FatalFaultIT
     void shouldNameTheInstanceInTheLogTheListAndTheReplay(final String order, final String cause)
     {
         final TestPlayer player = cluster.login(order);
-        player.player().create(Puppet.NAME, 0);
+        player.player().rooms().create(Puppet.NAME);
         cluster.await(player::isSeated, player);
         final long instanceId = player.player().instanceId();
         final List<LocalNode> running = processes.nodes(ProcessKind.GAME).stream().filter(LocalNode::isAlive).toList();

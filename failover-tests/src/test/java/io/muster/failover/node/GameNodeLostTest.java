@@ -64,7 +64,7 @@ abstract class GameNodeLostTest
 
     private void create(final TestPlayer player)
     {
-        player.player().create("connect-four", 0);
+        player.player().rooms().create("connect-four");
         cluster.await(player::isSeated, player);
     }
 

@@ -54,7 +54,7 @@ abstract class MalformedMessagesTest
     void shouldCountMalformedMessagesRefuseStrangersAndContinue() throws IOException
     {
         final TestPlayer ada = cluster.login("Ada");
-        ada.player().create("lobby", 0);
+        ada.player().rooms().create("lobby");
         cluster.await(ada::isSeated, ada);
         final Map<String, String> settings =
             Map.of(NodeSettings.CLUSTER_KEY_FILE, cluster.processes.clusterKeyFile().toString());

@@ -21,7 +21,8 @@ abstract class SessionNodeLostTest
     void shouldNotifyTheGameOfDisconnectsAndReconnects()
     {
         final TestPlayer bob = cluster.login("Bob");
-        bob.player().create("lobby", InstanceOptions.DEFAULT.number("players", 3)); // It closes after a countdown.
+        // It closes after a countdown.
+        bob.player().rooms().create("lobby", InstanceOptions.DEFAULT.number("players", 3));
         cluster.await(bob::isSeated, bob);
         try (Client dansClient = cluster.newClient())
         {
@@ -49,7 +50,7 @@ abstract class SessionNodeLostTest
     void shouldPassParametersAndJoinDataToTheGame()
     {
         final TestPlayer eva = cluster.login("Eva");
-        eva.player().create("lobby", InstanceOptions.DEFAULT.number("players", 3)
+        eva.player().rooms().create("lobby", InstanceOptions.DEFAULT.number("players", 3)
             .parameters("Grüß dich".getBytes(UTF_8)).joinData("healer".getBytes(UTF_8)));
         cluster.await(eva::isSeated, eva);
         final TestPlayer tom = cluster.login("Tom");

@@ -1,8 +1,6 @@
 package io.muster.failover.node;
 
 import io.muster.client.Client;
-import io.muster.client.FoundInstance;
-import io.muster.client.InstanceFilter;
 import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
@@ -13,7 +11,6 @@ import io.muster.codecs.SeatReason;
 import io.muster.game.typed.wire.Mirror;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -29,7 +26,6 @@ public final class TestPlayer implements PlayerListener
     private int outputs;
     private String shown = "";
     private SeatReason closed;
-    private List<FoundInstance> found;
     private RefusalCode refused;
     private RefusalCode requestRefused;
     private Mirror mirror;
@@ -115,12 +111,6 @@ public final class TestPlayer implements PlayerListener
         return closed;
     }
 
-    /** Returns the result of the last search, or null if there is none yet or it was refused. */
-    public List<FoundInstance> found()
-    {
-        return found;
-    }
-
     /** Returns the code with which the last search was refused, or null. */
     public RefusalCode refused()
     {
@@ -131,20 +121,6 @@ public final class TestPlayer implements PlayerListener
     public RefusalCode requestRefused()
     {
         return requestRefused;
-    }
-
-    /** Starts a search, which must not overlap with another. */
-    public void find(final String gameType, final InstanceFilter filter)
-    {
-        found = null;
-        refused = null;
-        player.find(gameType, Player.FOUND_MAX, filter);
-    }
-
-    @Override
-    public void onFound(final Player ignored, final long queryId, final List<FoundInstance> instances)
-    {
-        found = List.copyOf(instances);
     }
 
     @Override

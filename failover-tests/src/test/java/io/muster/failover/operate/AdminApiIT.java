@@ -81,7 +81,7 @@ class AdminApiIT
             final TestPlayer ann = new TestPlayer(client, "ann");
             final TestPlayer bob = new TestPlayer(client, "bob");
             await(client, () -> ann.isWelcome() && bob.isWelcome(), ann, bob);
-            ann.player().create("connect-four", 0);
+            ann.player().rooms().create("connect-four");
             await(client, ann::isSeated, ann);
             final long instanceId = ann.player().instanceId();
             bob.player().join(instanceId);

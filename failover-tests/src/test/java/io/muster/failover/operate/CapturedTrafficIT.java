@@ -127,7 +127,7 @@ class CapturedTrafficIT
             try (TestCluster players = new TestCluster(cluster))
             {
                 final TestPlayer player = players.login(name, Credential.name(name, password));
-                player.player().create("lobby", 0);
+                player.player().rooms().create("lobby");
                 players.await(player::isSeated, player);
                 player.player().input(new UnsafeBuffer(line.getBytes(StandardCharsets.UTF_8)), 0, line.length());
                 players.await(() -> player.shown().contains(line), player);

@@ -247,7 +247,7 @@ class ClusterCommandsIT
         {
             final TestPlayer ada = new TestPlayer(client, "ada");
             await(client, ada::isWelcome);
-            ada.player().create("lobby", 0); // Unlike an arena, it does not end while a slow command runs.
+            ada.player().rooms().create("lobby"); // Unlike an arena, it does not end while a slow command runs.
             await(client, ada::isSeated);
             final long userId = ada.player().userId();
             final long instanceId = ada.player().instanceId();

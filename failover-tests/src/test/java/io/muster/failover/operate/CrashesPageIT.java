@@ -50,7 +50,7 @@ class CrashesPageIT
     {
         tab.open("crashes").expect("main", "No game has crashed");
         final TestPlayer ann = players.login("ann");
-        ann.player().create(Puppet.NAME, 0);
+        ann.player().rooms().create(Puppet.NAME);
         players.await(ann::isSeated, ann);
         final long instanceId = ann.player().instanceId();
 

@@ -170,7 +170,7 @@ class DeployIT
         try (TestCluster players = new TestCluster(operator.cluster()))
         {
             final TestPlayer player = players.login("Una");
-            player.player().create(StudioProject.GAME, 0);
+            player.player().rooms().create(StudioProject.GAME);
             players.await(player::isSeated, player);
             players.logOut();
         }

@@ -44,7 +44,7 @@ class EnginePortsIT
             try (TestCluster cluster = new TestCluster(operator.cluster()))
             {
                 final List<TestPlayer> players = IntStream.range(0, 9).mapToObj((i) -> cluster.login("p" + i)).toList();
-                players.forEach((it) -> it.player().create(EngineProject.DUEL, 0));
+                players.forEach((it) -> it.player().rooms().create(EngineProject.DUEL));
                 players.forEach((it) -> cluster.await(() -> it.isSeated() || it.requestRefused() != null, it));
 
                 assertEquals(List.of(),

@@ -89,7 +89,7 @@ class EngineSdksIT
             try (TestCluster players = new TestCluster(server.operator.cluster()))
             {
                 final TestPlayer ann = players.login("Ann", Credential.device(Credential.newDeviceSecret()));
-                ann.player().create(EngineProject.DUEL, 0);
+                ann.player().rooms().create(EngineProject.DUEL);
                 players.await(() -> !ann.state(0).isEmpty(), ann);
                 final String name = server.operator.run("engines").replaceFirst("(?s).*\n(\\S+) +allocated.*", "$1");
                 Files.move(Files.writeString(folder.resolve("draft"),

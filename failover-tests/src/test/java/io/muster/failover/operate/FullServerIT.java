@@ -8,6 +8,7 @@ import io.muster.client.Player;
 import io.muster.client.PlayerState;
 import io.muster.client.SessionNode;
 import io.muster.client.account.Credential;
+import io.muster.client.request.InstanceOptions;
 import io.muster.failover.node.TestPlayer;
 import io.muster.node.Await;
 import io.muster.operations.local.PortBlock;
@@ -64,7 +65,8 @@ class FullServerIT
         players.add(new TestPlayer(inside, "Ada", (it) -> it.account().loginOrCreate(device, "Ada")));
         Stream.of("Bob", "Cem", "Dan").forEach((name) -> players.add(new TestPlayer(inside, name)));
         await(players, TestPlayer::isWelcome, inside);
-        players.subList(0, 3).forEach((it) -> it.player().create("connect-four", 2));
+        players.subList(0, 3).forEach((it) -> it.player().rooms().create("connect-four",
+            InstanceOptions.DEFAULT.seats(2)));
         await(players.subList(0, 3), TestPlayer::isSeated, inside);
     }
 

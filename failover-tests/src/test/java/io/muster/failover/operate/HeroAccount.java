@@ -38,7 +38,8 @@ final class HeroAccount
     {
         whileLoggedIn((client, player) ->
         {
-            player.create("hero-hall", InstanceOptions.DEFAULT.joinData("Ada".getBytes(StandardCharsets.UTF_8)));
+            player.rooms().create("hero-hall",
+                InstanceOptions.DEFAULT.joinData("Ada".getBytes(StandardCharsets.UTF_8)));
             await(client, player, () -> shown.startsWith("Ada has level "));
             final byte[] train = "train".getBytes(StandardCharsets.UTF_8);
             shown = "";

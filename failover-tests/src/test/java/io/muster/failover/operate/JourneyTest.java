@@ -105,7 +105,7 @@ class JourneyTest
         players = new TestCluster(cluster);
         ann = players.login("Ann", Credential.device(Credential.newDeviceSecret()));
         field = ann.mirrorStates();
-        ann.player().create(GAME, 0);
+        ann.player().rooms().create(GAME);
         players.await(() -> runner("coins") == WELCOME, ann);
         return ann.player().instanceId();
     }

@@ -230,7 +230,7 @@ class LibrariesIT
     {
         final TestPlayer ann = new TestPlayer(client, "Ann");
         await(ann::toString, ann::isWelcome);
-        ann.player().create("lab", 0);
+        ann.player().rooms().create("lab");
         await(ann::toString, ann::isSeated);
         return ann.player().instanceId();
     }

@@ -180,7 +180,7 @@ class NodeOperationsIT
     private static TestPlayer seated(final TestCluster players, final String name, final String game)
     {
         final TestPlayer player = players.login(name);
-        player.player().create(game, 0);
+        player.player().rooms().create(game);
         players.await(player::isSeated, player);
         return player;
     }

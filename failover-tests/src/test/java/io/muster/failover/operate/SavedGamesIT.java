@@ -62,7 +62,8 @@ class SavedGamesIT implements PlayerListener
             final Player player = client.player(this);
             player.account().loginOrCreate(Credential.device(Credential.newDeviceSecret()), "");
             await(() -> player.state() == PlayerState.ATTACHED);
-            player.create("hero-hall", InstanceOptions.DEFAULT.joinData("Ada".getBytes(StandardCharsets.UTF_8)));
+            player.rooms().create("hero-hall",
+                InstanceOptions.DEFAULT.joinData("Ada".getBytes(StandardCharsets.UTF_8)));
             await(() -> shown.startsWith("Ada has level "));
             final long instanceId = player.instanceId();
             train(player);

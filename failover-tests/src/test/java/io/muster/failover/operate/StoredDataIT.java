@@ -207,7 +207,8 @@ class StoredDataIT
     private static TestPlayer enterHall(final TestCluster players, final String name)
     {
         final TestPlayer player = players.login(name, Credential.device(Credential.newDeviceSecret()));
-        player.player().create("hero-hall", InstanceOptions.DEFAULT.joinData(name.getBytes(StandardCharsets.UTF_8)));
+        player.player().rooms().create("hero-hall",
+            InstanceOptions.DEFAULT.joinData(name.getBytes(StandardCharsets.UTF_8)));
         players.await(() -> player.shown().startsWith(name + " has level "), player);
         return player;
     }

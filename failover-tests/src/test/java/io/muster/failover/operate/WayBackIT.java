@@ -99,7 +99,7 @@ class WayBackIT
         restart("present", "game-2", "session-1", "world-1");
         final TestPlayer ada = enterHall();
         final TestPlayer bob = players.login("Bob");
-        bob.player().create("roll", 0);
+        bob.player().rooms().create("roll");
         players.await(bob::isSeated, bob);
         operator.run("start game-1");
 
@@ -198,7 +198,7 @@ class WayBackIT
     private TestPlayer enterHall()
     {
         final TestPlayer ada = players.login("Ada", ADA);
-        ada.player().create("hero-hall", HERO);
+        ada.player().rooms().create("hero-hall", HERO);
         players.await(() -> ada.shown().contains("Ada has level "), ada);
         return ada;
     }

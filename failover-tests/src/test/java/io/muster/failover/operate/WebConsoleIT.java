@@ -422,7 +422,7 @@ class WebConsoleIT
         {
             final TestPlayer eva = players.login("Eva");
             final Mirror mirror = eva.mirrorStates();
-            eva.player().create("tavern", 0);
+            eva.player().rooms().create("tavern");
             players.await(() -> mirror.tick() > 0, eva);
             final String instance = "instances/" + eva.player().instanceId();
             play(players, eva, mirror.input("walk", Map.of("dx", 1), 0), mirror);

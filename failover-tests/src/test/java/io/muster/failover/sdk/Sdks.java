@@ -95,7 +95,8 @@ public final class Sdks
      *
      * @param typesJar from which the types of those games were generated.
      */
-    public void checkDeclared(final Path jar, final Path typesJar, final List<Integer> seeds) throws IOException
+    public void checkDeclared(final Path jar, final Path typesJar, final List<Integer> seeds)
+        throws IOException, ClassNotFoundException
     {
         try (URLClassLoader games = new URLClassLoader(new URL[]{ jar.toUri().toURL() });
             URLClassLoader types = new URLClassLoader(new URL[]{ typesJar.toUri().toURL() });

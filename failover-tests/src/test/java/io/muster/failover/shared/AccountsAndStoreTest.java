@@ -62,7 +62,7 @@ class AccountsAndStoreTest
         final Credential device = Credential.device(Credential.newDeviceSecret());
         final TestPlayer first = create(device, "Ingrid");
         final long accountId = first.player().account().id();
-        first.player().create("hero-hall", InstanceOptions.DEFAULT.joinData(utf8("Conan")));
+        first.player().rooms().create("hero-hall", InstanceOptions.DEFAULT.joinData(utf8("Conan")));
         players.await(() -> first.shown().equals("Conan has level 1"), first);
         first.player().input(new UnsafeBuffer(utf8("train")), 0, "train".length());
         players.await(() -> first.shown().startsWith("Conan has level 2"), first);

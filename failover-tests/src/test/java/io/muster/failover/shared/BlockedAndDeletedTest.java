@@ -75,7 +75,7 @@ class BlockedAndDeletedTest
     private void changePricesInARoom(final StudioProject project, final TestPlayer ada) throws IOException
     {
         final Player player = ada.player();
-        player.create("turnstile", 0);
+        player.rooms().create("turnstile");
         players.await(ada::isSeated, ada);
         assertEquals("{\"ticket\":10}", resultOf(player.versions().config("turnstile", "fares")));
         deploy(project, 90);

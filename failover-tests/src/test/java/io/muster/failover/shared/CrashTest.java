@@ -17,7 +17,7 @@ class CrashTest
     void shouldListACrashWithACommandThatReplaysIt(final SharedCluster cluster)
     {
         final TestPlayer cora = cluster.players.login("cora");
-        cora.player().create(Puppet.NAME, 0);
+        cora.player().rooms().create(Puppet.NAME);
         cluster.players.await(cora::isSeated, cora);
         final long instanceId = cora.player().instanceId();
         final DirectBuffer order = Puppet.bytesOf("throw no such card");
@@ -38,7 +38,7 @@ class CrashTest
         final AdminClient api = cluster.operator.awaitApi();
         final TestPlayer cody = cluster.players.login("cody");
 
-        cody.player().create(Puppet.NAME, InstanceOptions.DEFAULT.parameters("throw no map".getBytes(UTF_8)));
+        cody.player().rooms().create(Puppet.NAME, InstanceOptions.DEFAULT.parameters("throw no map".getBytes(UTF_8)));
 
         final String listed = awaitOutput(cluster, "crashes --where kind=not-started", "no map");
         assertTrue(listed.contains(" of puppet failed to start"), listed);

@@ -57,7 +57,7 @@ class DeployTest
     private static long enter(final SharedCluster cluster, final String name)
     {
         final TestPlayer player = cluster.players.login(name);
-        player.player().create(StudioProject.GAME, 0);
+        player.player().rooms().create(StudioProject.GAME);
         cluster.players.await(player::isSeated, player);
         return player.player().instanceId();
     }

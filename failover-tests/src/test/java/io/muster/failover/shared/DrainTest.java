@@ -18,7 +18,7 @@ class DrainTest
     void shouldMoveAPlayerWithItsSeatToAnotherSessionNode(final SharedCluster cluster)
     {
         final TestPlayer ada = cluster.players.login("Ada");
-        ada.player().create("lobby", 0);
+        ada.player().rooms().create("lobby");
         cluster.players.await(ada::isSeated, ada);
         final long instanceId = ada.player().instanceId();
         final LocalNode drained = cluster.players.sessionNodeOf(ada);

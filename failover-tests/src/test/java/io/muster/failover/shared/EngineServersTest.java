@@ -85,7 +85,7 @@ class EngineServersTest
     {
         final String old = ole.state(0);
         players.await(() -> !ole.isSeated(), ole);
-        ole.player().create("duel", 0);
+        ole.player().rooms().create("duel");
         players.await(() -> !ole.state(0).equals(old), ole);
         final long instanceId = ole.player().instanceId();
         final String server = ask(addressOf(ole), "/gameserver", "").at("/object_meta/name").asText();

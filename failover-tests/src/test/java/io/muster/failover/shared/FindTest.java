@@ -1,9 +1,14 @@
 package io.muster.failover.shared;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.FoundInstance;
-import io.muster.client.InstanceFilter;
+import io.muster.client.call.CallRefusedException;
+import io.muster.client.request.InstanceOptions;
+import io.muster.codecs.ConditionTest;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.player.Messages.Find;
+import io.muster.codecs.player.Messages.Find.ConditionsEntry;
+import io.muster.codecs.player.Messages.Found;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.operations.find.RecordFinder;
@@ -14,9 +19,12 @@ import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Players and operators find instances by the attributes and tags that their game sets, on any replica. */
@@ -35,17 +43,16 @@ class FindTest
     {
         final TestPlayer ann = cluster.login("ann");
         final TestPlayer bob = cluster.login("bob");
-        ann.player().create("arena", 4);
-        bob.player().create("arena", 0);
+        ann.player().rooms().create("arena", InstanceOptions.DEFAULT.seats(4));
+        bob.player().rooms().create("arena");
         cluster.await(() -> ann.isSeated() && bob.isSeated(), ann, bob);
 
-        final InstanceFilter small = InstanceFilter.ANY.word("hall", "small").number("ends-tick", 1,
-            100_000).tag("fresh");
-        awaitFound(ann, small, ann.player().instanceId());
-        awaitFound(bob, InstanceFilter.ANY.word("hall", "large"), bob.player().instanceId());
-        ann.find("arena", InstanceFilter.ANY.tag("ranked"));
-        cluster.await(() -> ann.refused() != null, ann);
-        assertEquals(RefusalCode.FIELD_UNKNOWN, ann.refused());
+        awaitFound(ann, hall("small"), condition("ends-tick", ConditionTest.RANGE).low(1).high(100_000),
+            condition("fresh", ConditionTest.TAGGED));
+        awaitFound(bob, hall("large"));
+        final CompletableFuture<Found> refused = find(ann, condition("ranked", ConditionTest.TAGGED));
+        assertEquals(RefusalCode.FIELD_UNKNOWN,
+            ((CallRefusedException)assertThrows(CompletionException.class, refused::join).getCause()).code());
 
         for (final LocalNode master : cluster.processes.nodes(ProcessKind.MASTER))
         {
@@ -70,18 +77,28 @@ class FindTest
     }
 
     /** Repeats the search until the attributes, which the game sets after the start, have reached the master. */
-    private void awaitFound(final TestPlayer player, final InstanceFilter filter, final long instanceId)
+    private void awaitFound(final TestPlayer player, final ConditionsEntry... conditions)
     {
-        player.find("arena", filter);
-        cluster.await(() ->
-        {
-            final List<FoundInstance> found = player.found();
-            if (found != null && found.isEmpty())
-            {
-                player.find("arena", filter);
-            }
-            return found != null && !found.isEmpty();
-        }, player);
-        assertEquals(List.of(instanceId), player.found().stream().map(FoundInstance::instanceId).toList());
+        cluster.await(() -> !find(player, conditions).join().instances().isEmpty(), player);
+        assertEquals(List.of(player.player().instanceId()),
+            find(player, conditions).join().instances().stream().map(Found.InstancesEntry::instanceId).toList());
+    }
+
+    private CompletableFuture<Found> find(final TestPlayer player, final ConditionsEntry... conditions)
+    {
+        final CompletableFuture<Found> found =
+            player.player().request(new Find().gameType("arena").instancesMax(100).conditions(List.of(conditions)));
+        cluster.await(found::isDone, player);
+        return found;
+    }
+
+    private static ConditionsEntry hall(final String word)
+    {
+        return condition("hall", ConditionTest.EQUAL).low(Keyword.of(word));
+    }
+
+    private static ConditionsEntry condition(final String field, final ConditionTest test)
+    {
+        return new ConditionsEntry().field(field).test(test);
     }
 }

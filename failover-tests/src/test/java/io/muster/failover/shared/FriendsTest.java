@@ -53,7 +53,7 @@ class FriendsTest implements FriendListener
         assertEquals(PresenceState.ONLINE, fay.friends().presenceOf(gusId).state());
         assertTrue(operator.runRemote("account friends Fay").matches("(?s).*" + gusId + " +friend.*"));
 
-        gus.create("arena", InstanceOptions.DEFAULT);
+        gus.rooms().create("arena", InstanceOptions.DEFAULT);
         players.await(() -> fay.friends().presenceOf(gusId).isJoinable() && gus.instanceId() != 0);
         assertEquals(new Presence(PresenceState.IN_GAME, "arena", gus.instanceId()), fay.friends().presenceOf(gusId));
         gus.friends().setStatus(PresenceState.INVISIBLE);

@@ -25,7 +25,7 @@ class FrontNodeTest
     {
         final Operator operator = cluster.operator;
         final TestPlayer mia = cluster.players.login("Mia");
-        mia.player().create("lobby", 0);
+        mia.player().rooms().create("lobby");
         cluster.players.await(mia::isSeated, mia);
         final MusterProcess front =
             operator.start("node front --jvm -XX:TieredStopAtLevel=1 --config " + config(cluster));

@@ -20,7 +20,7 @@ class GameFromJarTest
     {
         final TestCluster players = cluster.players;
         final TestPlayer ivy = players.login("Ivy");
-        ivy.player().create(Puppet.NAME, 0);
+        ivy.player().rooms().create(Puppet.NAME);
         players.await(ivy::isSeated, ivy);
         final long instanceId = ivy.player().instanceId();
 

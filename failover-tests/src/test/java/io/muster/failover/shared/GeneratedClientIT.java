@@ -46,10 +46,11 @@ class GeneratedClientIT
             operator.run("deploy counter");
             operator.run("bots --game arena --game connect-four --profile social --players 8 --readers 0 --seconds 10");
             final TestPlayer cody = cluster.players.login("cody");
-            cody.player().create(Puppet.NAME, InstanceOptions.DEFAULT.parameters("throw no map".getBytes(UTF_8)));
+            cody.player().rooms().create(Puppet.NAME,
+                InstanceOptions.DEFAULT.parameters("throw no map".getBytes(UTF_8)));
             cluster.players.await(() -> !operator.awaitApi().get("/v1/crashes").path("items").isEmpty(), cody);
             final TestPlayer dora = cluster.players.login("dora");
-            dora.player().create(StudioProject.GAME, 0);
+            dora.player().rooms().create(StudioProject.GAME);
             cluster.players.await(dora::isSeated, dora);
 
             final MusterProcess backend = MusterProcess.start(folder, List.of(BIN.resolve("java").toString(), "-ea",

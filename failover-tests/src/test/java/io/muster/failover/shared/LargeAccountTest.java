@@ -81,7 +81,7 @@ class LargeAccountTest
 
     private void playInAGameThatMoves(final TestPlayer ada)
     {
-        ada.player().create("cardtable", 0);
+        ada.player().rooms().create("cardtable");
         players.await(ada::isSeated, ada);
         final long instanceId = ada.player().instanceId();
         operator.run("move " + instanceId);

@@ -19,7 +19,7 @@ class LargeStateTest
         final TestCluster players = cluster.players;
         final TestPlayer bea = players.login("Bea");
         final Mirror mirror = bea.mirrorStates();
-        bea.player().create("swarm", 0);
+        bea.player().rooms().create("swarm");
         players.await(() -> mirror.tick() > 0, bea);
         final int firstTick = mirror.tick();
         players.await(() -> mirror.tick() > firstTick + 1, bea);

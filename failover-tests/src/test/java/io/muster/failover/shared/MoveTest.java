@@ -22,7 +22,7 @@ class MoveTest
     {
         final Operator operator = cluster.operator;
         final TestPlayer mia = cluster.players.login("Mia");
-        mia.player().create("lobby", 0);
+        mia.player().rooms().create("lobby");
         cluster.players.await(mia::isSeated, mia);
         final long instanceId = mia.player().instanceId();
 

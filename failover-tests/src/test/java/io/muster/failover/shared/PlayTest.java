@@ -20,7 +20,7 @@ class PlayTest
         final TestPlayer eva = players.login("Eva");
         final TestPlayer tom = players.login("Tom");
 
-        eva.player().create("connect-four", 0);
+        eva.player().rooms().create("connect-four");
         players.await(eva::isSeated, eva);
         tom.player().join(eva.player().instanceId());
 

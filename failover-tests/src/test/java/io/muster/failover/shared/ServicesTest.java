@@ -252,7 +252,7 @@ class ServicesTest
     private void tradeInAGameThatMoves(final TestPlayer ada, final TestPlayer bob)
     {
         players.await(() -> !bob.isSeated(), bob);
-        ada.player().create("bazaar", 0);
+        ada.player().rooms().create("bazaar");
         players.await(ada::isSeated, ada);
         final long instanceId = ada.player().instanceId();
         operator.run("move " + instanceId);

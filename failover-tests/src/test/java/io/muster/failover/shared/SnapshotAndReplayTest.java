@@ -18,7 +18,7 @@ class SnapshotAndReplayTest
     {
         final Operator operator = cluster.operator;
         final TestPlayer ray = cluster.players.login("ray");
-        ray.player().create("lobby", 0);
+        ray.player().rooms().create("lobby");
         cluster.players.await(ray::isSeated, ray);
         final List<String> replicas = operator.cluster().nodes(ProcessKind.MASTER).stream()
             .map((master) -> "data/" + master.name()).toList();

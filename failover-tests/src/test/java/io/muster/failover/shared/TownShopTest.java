@@ -72,7 +72,7 @@ class TownShopTest
         {
             players.await(() -> operator.run("services").contains("forge.buy"));
             final TestPlayer ada = players.login("Shopper", Credential.device(Credential.newDeviceSecret()));
-            ada.player().create("smithy", 0);
+            ada.player().rooms().create("smithy");
             players.await(ada::isSeated, ada);
             final long instanceId = ada.player().instanceId();
 

@@ -52,7 +52,7 @@ class WebSiteTest
         final TestPlayer hero = cluster.players.login("Webster", Credential.device(Credential.newDeviceSecret()));
         final Player player = hero.player();
         final long id = player.account().id();
-        player.create("hero-hall", InstanceOptions.DEFAULT.joinData("Sonja".getBytes(StandardCharsets.UTF_8)));
+        player.rooms().create("hero-hall", InstanceOptions.DEFAULT.joinData("Sonja".getBytes(StandardCharsets.UTF_8)));
         cluster.players.await(() -> hero.shown().equals("Sonja has level 1"), hero);
         player.input(new UnsafeBuffer("train".getBytes(StandardCharsets.UTF_8)), 0, "train".length());
         cluster.players.await(() -> hero.shown().startsWith("Sonja has level 2"), hero);

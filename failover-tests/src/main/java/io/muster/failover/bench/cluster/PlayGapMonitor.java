@@ -80,7 +80,7 @@ public final class PlayGapMonitor implements AutoCloseable
         {
             if (isIn && player.instanceId() == 0 && nowNs - againNs >= 0)
             {
-                player.create("arena", 0);
+                player.rooms().create("arena");
                 againNs = nowNs + AGAIN_NS;
             }
         }

@@ -156,7 +156,7 @@ public final class PoisonInput implements StoreFault
         });
         player.login("Mallory" + ++players);
         await(client, () -> player.userId() != 0, "the player could not log in");
-        player.create(PoisonGame.NAME, 0);
+        player.rooms().create(PoisonGame.NAME);
         await(client, () -> player.instanceId() != 0, "the player got no room");
         await(client, () -> nodes.stream().allMatch((node) -> cluster.counter(node, "instances_alone") == 0),
             "the instances got no standbys");

@@ -69,7 +69,7 @@ final class TypedPlayers implements AutoCloseable
             final Player player = client.player(visit);
             player.login("Typed" + ++count);
             player.versions().announce(DrillVersion.TYPED, types)
-                .whenComplete((version, outdated) -> player.create(DrillVersion.TYPED, 0));
+                .whenComplete((version, outdated) -> player.rooms().create(DrillVersion.TYPED));
         });
         IneffectiveFaultException.unless(Await.within(StoreFault.NOTICE_MS,
             () -> visit.instanceId != 0 || visit.refusal != null), "a typed player got no reply");
