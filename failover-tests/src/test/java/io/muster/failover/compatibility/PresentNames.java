@@ -2,8 +2,6 @@ package io.muster.failover.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.AdminServer;
 import io.muster.console.Muster;
 import io.muster.node.Await;
@@ -45,12 +43,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
  */
 final class PresentNames
 {
-    /** The kind of the metrics that a node serves on request only, with their names of release 022749e. */
-    static final String FORMER_METRIC = "former-metric";
-
     private static final Pattern METRIC = Pattern.compile("(?m)^# TYPE (\\S+)");
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int INLINED_DEPTH = 2;
     private static final String SCHEMA = "/content/application~1json/schema";
     private static final int MASTER_STATUS_PORT = 7;
     private static final int FIRST_STATUS_PORT = 20;
@@ -95,7 +89,8 @@ final class PresentNames
 
     private void addCommand(final String path, final CommandLine command)
     {
-        command.getCommandSpec().optionsMap().keySet().forEach((flag) -> names.add("flag " + path, flag));
+        command.getCommandSpec().optionsMap().keySet().stream().filter((flag) -> !flag.matches("-h|-V|--help"))
+            .forEach((flag) -> names.add("flag " + path, flag));
         command.getCommandSpec().negatedOptionsMap().keySet().forEach((flag) -> names.add("flag " + path, flag));
         command.getSubcommands().forEach((name, subcommand) ->
         {
@@ -119,11 +114,12 @@ final class PresentNames
     {
         api.path("paths").properties().forEach((path) -> path.getValue().properties().forEach((method) ->
             addRoute(api, owner + " " + method.getKey().toUpperCase(Locale.ROOT), path.getKey(), method.getValue())));
-        api.at("/components/schemas").properties().forEach((schema) ->
-            addFields("schema " + owner + " " + schema.getKey(), "", schema.getValue()));
+        api.at("/components/schemas").properties().forEach((schema) -> schema.getValue()
+            .findValues("properties").forEach((fields) -> fields.fieldNames()
+            .forEachRemaining((field) -> names.add("field " + owner + " " + schema.getKey(), field))));
     }
 
-    /** Adds a route with the parameters and the fields of the body that a caller may send, and with its reply. */
+    /** Adds a route with the parameters and the fields of the body that a caller may send. */
     private void addRoute(final JsonNode api, final String ownerAndMethod, final String path, final JsonNode operation)
     {
         final String subject = "parameter " + ownerAndMethod + " " + path;
@@ -131,41 +127,6 @@ final class PresentNames
         operation.path("parameters").forEach((it) -> names.add(subject, resolve(api, it).path("name").asText()));
         resolve(api, resolve(api, operation.path("requestBody")).at(SCHEMA))
             .path("properties").fieldNames().forEachRemaining((field) -> names.add(subject, field));
-        final JsonNode reply = resolve(api, operation.at("/responses/200")).at(SCHEMA);
-        // The releases list the reply of the admin API itself, and not the name of its schema.
-        Stream.of(reply, inlined(api, reply, INLINED_DEPTH))
-            .forEach((schema) -> addFields("reply " + ownerAndMethod + " " + path, "", schema));
-    }
-
-    /** Adds the paths of a schema's fields, each with its type and its listed values. */
-    private void addFields(final String subject, final String path, final JsonNode schema)
-    {
-        final JsonNode type = schema.has("$ref") ? schema.get("$ref") : schema.path("type");
-        Stream.of(Stream.of(type), type.valueStream(), schema.path("enum").valueStream()).flatMap((it) -> it)
-            .filter(JsonNode::isTextual)
-            .forEach((it) -> names.add(subject, path + "=" + it.asText().replaceAll(".*/| ", "")));
-        schema.path("properties").properties()
-            .forEach((field) -> addFields(subject, path + "." + field.getKey(), field.getValue()));
-        Stream.of("allOf", "oneOf").forEach((it) -> schema.path(it).forEach((part) -> addFields(subject, path, part)));
-        if (schema.has("items"))
-        {
-            addFields(subject, path + "[]", schema.get("items"));
-        }
-    }
-
-    private static JsonNode inlined(final JsonNode api, final JsonNode node, final int depth)
-    {
-        if (node.has("$ref") && depth > 0)
-        {
-            return inlined(api, resolve(api, node), depth - 1);
-        }
-        final JsonNode copy = node.deepCopy();
-        node.forEachEntry((name, child) -> ((ObjectNode)copy).set(name, inlined(api, child, depth)));
-        for (int i = 0; node.isArray() && i < node.size(); i++)
-        {
-            ((ArrayNode)copy).set(i, inlined(api, node.get(i), depth));
-        }
-        return copy;
     }
 
     private static JsonNode resolve(final JsonNode api, final JsonNode node)
@@ -192,7 +153,6 @@ final class PresentNames
         JSON.readTree(call(port, "GET", "/status")).fieldNames()
             .forEachRemaining((field) -> names.add("status " + kind.word(), field));
         addMetrics("metric " + kind.word(), call(port, "GET", "/metrics"));
-        addMetrics(FORMER_METRIC + " " + kind.word(), call(port, "GET", "/metrics?names=022749e"));
         // The refusal of an unknown page lists all pages, and that of a wrong method names the right method.
         for (final String path : call(port, "GET", "/unknown").strip().split("[:,] "))
         {

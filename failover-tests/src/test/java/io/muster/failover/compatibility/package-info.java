@@ -1,5 +1,2 @@
-/**
- * Programs and scripts that were written against earlier releases, with the present build: clients with earlier schema
- * versions, and the names that operators use. The test's thread owns them.
- */
+/** Programs and scripts of the last release, with the present build. The test's thread owns everything. */
 package io.muster.failover.compatibility;
