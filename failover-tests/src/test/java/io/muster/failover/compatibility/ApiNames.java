@@ -22,7 +22,7 @@ record ApiNames(Path root, NameList names)
         addMatches("typescript sdk", "client/typescript/bundle", ".d.ts",
             "(?m)^\\s*(?:(?:export|declare|readonly|static|get|class|interface|type|function|const) )*(\\w+)");
         addMatches("javascript sdk", "client/typescript/plain", ".ts",
-            "(?m)^(?:export \\w+ |    (?:(?:readonly|async|get) )*)(\\w+)");
+            "(?m)^(?:export \\w+ |    (?:(?:readonly|async|get) )*)(?!if |const )(\\w+)");
         for (final String folder : List.of("client/csharp/Runtime", "client/csharp/Unity"))
         {
             addMatches("csharp sdk", folder, ".cs", "(?m)^ *public [^=({\\n]*?(\\w+)(?:<[\\w, ]+>)?(?: ?[=({;:]|$)");
