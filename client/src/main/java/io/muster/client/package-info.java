@@ -62,7 +62,8 @@
  *
  *     @Override
  *     public void onSeatClosed(
- *         final Player player, final long requestSeq, final long instanceId, final SeatReason reason)
+ *         final Player player, final long requestSeq, final long instanceId, final SeatReason reason,
+ *         final String text)
  *     {
  *         player.logout();
  *     }

@@ -57,7 +57,7 @@ final class Architecture
         describe("@Range and @Max", (type) -> type.getName().matches("io\\.muster\\.game\\.typed\\.(Range|Max)"));
 
     /** The rehearsals are above the packages that their released names put them in. */
-    private static final Pattern RELEASED_PLACE = Pattern.compile("io\\.muster\\.game\\.\\w*Rehears.*");
+    private static final Pattern RELEASED_PLACE = Pattern.compile("io\\.muster\\.game\\.\\w*(Rehears).*");
 
     /** The generated codecs are slow to import, and use only each other and Agrona. */
     private static final Pattern GENERATED =

@@ -29,11 +29,12 @@ record ApiNames(Path root, NameList names)
         }
         addMatches("godot sdk", "client/godot/addons", ".gd",
             "(?m)^(?:@export\\S* |static )?(?:class_name|func|var|signal|const|enum) ([A-Za-z]\\w*)");
-        // No idle node shows these, such as the metrics of a queue and the routes of a host agent.
+        // An idle node does not show all names, such as the metrics of a queue and the routes of a host agent.
         for (final String module : List.of("node", "master", "session", "game", "match", "world", "operations",
             "replay-tools", "admin", "server", "console"))
         {
-            addMatches("literal main", module + "/src/main/java", ".java", "\"(muster_\\w+|/[a-z]+)\"");
+            addMatches("metric all", module + "/src/main/java", ".java", "\"(muster_\\w+[a-z])\"");
+            addMatches("route other", module + "/src/main/java", ".java", "\"(/[a-z]+)\"");
         }
     }
 

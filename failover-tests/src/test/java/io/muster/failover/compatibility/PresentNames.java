@@ -152,7 +152,7 @@ final class PresentNames
         settings.describe().forEach((setting) -> names.add("setting " + kind.word(), setting.name()));
         JSON.readTree(call(port, "GET", "/status")).fieldNames()
             .forEachRemaining((field) -> names.add("status " + kind.word(), field));
-        addMetrics("metric " + kind.word(), call(port, "GET", "/metrics"));
+        addMetrics("metric all", call(port, "GET", "/metrics"));
         // The refusal of an unknown page lists all pages, and that of a wrong method names the right method.
         for (final String path : call(port, "GET", "/unknown").strip().split("[:,] "))
         {
