@@ -4249,6 +4249,7 @@
         <field name="rankCount" id="15" type="uint8"/>
         <field name="admission" id="16" type="GuildAdmission"/>
         <field name="isUnannounced" id="17" type="BooleanType" description="TRUE if the state of a member may have changed since the last GuildStatesChanged"/>
+        <field name="isBankOpen" id="19" type="BooleanType" sinceVersion="8" description="TRUE if the guild has taken deposits of any asset before level 8. Its members can withdraw assets that are not tradable"/>
     </sbe:message>
     <sbe:message name="GuildMemberRecord" id="571" semanticType="master>master" sinceVersion="5" description="A member of a guild">
         <field name="accountId" id="1" type="int64"/>

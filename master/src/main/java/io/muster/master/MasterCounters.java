@@ -44,7 +44,6 @@ final class MasterCounters
     final AtomicCounter disagreements;
     final AtomicCounter featureLevel;
     final AtomicCounter featureLevelSupported;
-    final AtomicCounter strict;
     final AtomicCounter nodes;
     final AtomicCounter users;
     final AtomicCounter usersDetached;
@@ -93,7 +92,6 @@ final class MasterCounters
         disagreements = counters.counter("disagreements_total", "different digests received from other replicas");
         featureLevel = counters.counter("feature_level", "feature level of the cluster, which an upgrade raises");
         featureLevelSupported = counters.counter("feature_level_supported", "highest feature level of this build");
-        strict = counters.counter("strict", "1 while master.strict is on");
         nodes = counters.counter("nodes", "session nodes and game nodes that are up");
         users = counters.counter("users", "users, attached or detached");
         usersDetached = counters.counter("users_detached", "disconnected users within their grace time");

@@ -14,6 +14,7 @@ import io.muster.master.outbound.OperatorQueries;
 import io.muster.master.recording.RecordingLayout;
 import io.muster.master.recovery.PurgeAgent;
 import io.muster.master.recovery.PurgeCounters;
+import io.muster.master.recovery.RestoredState;
 import io.muster.master.settings.EngineSettingsParser;
 import io.muster.master.settings.SettingRequests;
 import io.muster.master.version.VersionFolder;
@@ -69,6 +70,7 @@ public final class MasterNode implements Node
     private final NodeResources resources = new NodeResources();
     private MasterProbes probes;
     private boolean isAlone = true;
+    private boolean copiesOldData = true;
 
     public MasterNode(final Settings settings)
     {
@@ -94,6 +96,12 @@ public final class MasterNode implements Node
     public long diskBytesMin()
     {
         return Math.max(settings.node.diskBytesMin, settings.disk.lowBytes() + DISK_MARGIN_BYTES);
+    }
+
+    /** Leaves the copy of old data to a server, which has copied the data of all its nodes. */
+    public void skipCopyOfOldData()
+    {
+        copiesOldData = false;
     }
 
     public VersionRoom versionRoom()
@@ -168,9 +176,15 @@ public final class MasterNode implements Node
             .queries(operatorQueries::execute).probes(probes).replicaCounters(MasterCounters.FOR_PEERS)
             .node(new NodeMetrics("master", settings.member.memberId(), settings.aeronDir, replica::threadWatch))
             .metrics(replica::writeTo).alerts(alerts).start();
-        final MasterService service = new MasterService(settings, masterCounters, probes.onRecovered(startup.recover()),
+        final RestoredState restored = startup.recover();
+        if (copiesOldData)
+        {
+            startup.copyIfOld(restored);
+        }
+        final MasterService service = new MasterService(settings, masterCounters, probes.onRecovered(restored),
             operatorQueries, replica.elections(), MasterNode::warn, onFailure);
         operatorQueries.onQuery(replica::wake);
+        replica.acceptNodesIf(() -> masterCounters.featureLevel.get() >= FeatureLevel.FLOOR);
         replica.join(service, service::timerNs, service::nextTickMs, operatorQueries::hasNext, service::silenceMaxMs);
         watchFiles(onFailure);
         resources.run(purge, new SleepingMillisIdleStrategy(PURGE_INTERVAL_MS),

@@ -1,5 +1,6 @@
 package io.muster.master;
 
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.recovery.RestoredState;
 import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.status.Counters;
@@ -90,6 +91,10 @@ final class MasterProbes implements Probes
         if (!isRecovered || !replica.isInService())
         {
             return isRecovered ? "no master leads, or this one does not follow yet" : startProblem();
+        }
+        if (counters.featureLevel.get() < FeatureLevel.FLOOR)
+        {
+            return "the leader has not yet set the feature level of this release";
         }
         if (behind > BEHIND_BYTES_MAX)
         {

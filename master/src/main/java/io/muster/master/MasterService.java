@@ -15,6 +15,7 @@ import io.muster.master.election.ElectionHooks;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.settings.LaterLevelException;
 import io.muster.master.handover.Handover;
 import io.muster.master.operator.LogClient;
@@ -251,6 +252,10 @@ final class MasterService implements ClusteredService
                 clockWatch.onTick(isOwnTick ? MonotonicEpochClock.INSTANCE.time() : timestamp);
             }
             final long ageMs = SystemEpochClock.INSTANCE.time() - timestamp;
+            if (ageMs <= SettingsPublisher.RECENT_MS)
+            {
+                checkOldLog();
+            }
             settingsPublisher.onTick(ageMs, engine.settings());
             memoryWatch.onTick(ageMs, engine.settings());
             // Published at every tick, besides once a cycle, so that replicas are compared at equal positions.
@@ -329,7 +334,7 @@ final class MasterService implements ClusteredService
                 queries.poll(appliedPosition, witness.witnessed(), nowNs) +
                 (snapshot.isActive() ? snapshot.poll() : pollSchedule(isLeader, nowNs)) +
                 handover.poll(isLeader, !snapshot.isActive(), engine.leaderChange(), nowNs) +
-                settingsPublisher.poll(isLeader && mayPublish(), engine.settings(), nowNs) +
+                settingsPublisher.poll(isLeader && checkOldLog(), engine.settings(), nowNs) +
                 clockWatch.poll(isLeader, nowNs);
             status.poll(appliedPosition, nowNs);
             return work;
@@ -364,10 +369,16 @@ final class MasterService implements ClusteredService
         CloseHelper.quietCloseAll(snapshot, queries, channels, witnessChannel, handover);
     }
 
-    /** The settings end a log of schema 1. They wait for a witness, since old masters would continue that log. */
-    private boolean mayPublish()
+    /**
+     * True unless the log is below the floor and old masters could still continue it. A leader has applied its whole
+     * log, and so has a follower that applies a recent tick.
+     */
+    private boolean checkOldLog()
     {
-        return !engine.schema1().isActive() || witness.witnessed() > 0;
+        final int level = engine.settings().level().inForce();
+        final boolean isOld =
+            level < FeatureLevel.FLOOR && (engine.settings().changes() > 0 || engine.schema1().isActive());
+        return !isOld || witnessChannel.releases().checkConversion(level);
     }
 
     /** A scheduled snapshot waits while the leader changes. */

@@ -1,9 +1,9 @@
 package io.muster.master;
 
-import io.muster.codecs.Capability;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.settings.SettingsPublisher;
 import io.muster.node.error.CodedException;
 
 import java.util.function.Consumer;
@@ -13,14 +13,10 @@ import java.util.function.Consumer;
  * this class.
  * <p>
  * A replica that starts with too little memory stops. A replica that is in service only warns, because one entry of
- * the log must not stop all replicas. Below feature level 6 a starting replica only warns too, if the limits of its
- * file fit: earlier releases accepted limits without a check, and their clusters must start with their flags.
+ * the log must not stop all replicas.
  */
 final class MemoryWatch
 {
-    /** An older tick is part of a replay, and later entries may lower the limits again. */
-    private static final long RECENT_MS = 2_000;
-
     private final MasterMemory memory;
     private final EngineSettings configured;
     private final Consumer<String> warnings;
@@ -52,7 +48,7 @@ final class MemoryWatch
     /** @throws CodedException if this replica reaches the end of the log with too little memory. */
     void onTick(final long ageMs, final ClusterSettings settings)
     {
-        if (ageMs > RECENT_MS || settings.changes() == checkedChanges)
+        if (ageMs > SettingsPublisher.RECENT_MS || settings.changes() == checkedChanges)
         {
             return;
         }
@@ -64,7 +60,7 @@ final class MemoryWatch
         }
         catch (final CodedException shortage)
         {
-            if (isStarting && settings.level().has(Capability.CHECKED_MEMORY))
+            if (isStarting)
             {
                 throw shortage;
             }

@@ -19,6 +19,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.muster.master.clock.CalendarClock;
+import io.muster.master.conversion.SessionGate;
 import io.muster.master.disk.ArchiveThread;
 import io.muster.master.disk.DiskErrorHandler;
 import io.muster.master.election.ElectionHooks;
@@ -115,6 +116,7 @@ public final class Replica implements AutoCloseable
     private volatile ConsensusModule consensusModule;
     private volatile AutoCloseable runningConsensusModule;
     private ClusteredServiceContainer container;
+    private BooleanSupplier acceptsNodes = () -> true;
     private boolean isReference;
     private volatile boolean isLaunching;
     private volatile boolean isClosing;
@@ -146,6 +148,12 @@ public final class Replica implements AutoCloseable
         launchArchive();
         join(service, () -> settings.node.idleMaxNs, () -> 0, () -> false, settings.engine::silenceMaxMs);
         return this;
+    }
+
+    /** Lets nodes wait for a condition, which the consensus module's thread checks. Call it before {@link #join}. */
+    void acceptNodesIf(final BooleanSupplier condition)
+    {
+        acceptsNodes = condition;
     }
 
     /** Launches the media driver and the archive, which is enough to read recordings. */
@@ -446,6 +454,7 @@ public final class Replica implements AutoCloseable
             .startupCanvassTimeoutNs(settings.canvassTimeoutNs)
             .sessionTimeoutNs(settings.sessionTimeoutNs)
             .maxConcurrentSessions(settings.sessionsMax)
+            .authenticatorSupplier(() -> new SessionGate(acceptsNodes))
             // Votes are rare and must survive a power failure. Aeron never reads its own property for this.
             .fileSyncLevel(Math.max(1, settings.fileSyncLevel))
             .epochClock(MonotonicEpochClock.INSTANCE)

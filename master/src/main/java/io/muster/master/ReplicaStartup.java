@@ -1,7 +1,10 @@
 package io.muster.master;
 
 import io.aeron.archive.client.AeronArchive;
+import io.muster.master.conversion.DataCopy;
+import io.muster.master.conversion.OldLog;
 import io.muster.master.engine.Engine;
+import io.muster.master.recording.RecordedMessageReader;
 import io.muster.master.recording.RecordingLayout;
 import io.muster.master.recovery.InvalidatedSnapshots;
 import io.muster.master.recovery.Recovery;
@@ -15,6 +18,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import java.io.File;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.function.Consumer;
@@ -87,6 +91,18 @@ final class ReplicaStartup
         seeder.checkHistory(restored.engine().settings().clusterId());
         invalidatedSnapshots.clear(!isSeeded);
         return restored;
+    }
+
+    /** Copies the files of a log that the leader is going to convert. The archive records nothing before the join. */
+    void copyIfOld(final RestoredState restored)
+    {
+        final File archiveDir = settings.archiveDir();
+        if (OldLog.isOld(
+            restored, RecordingLayout.lastLog(archiveDir), new RecordedMessageReader(archiveDir, settings.checksum())))
+        {
+            DataCopy.make(settings.dir,
+                List.of(archiveDir.getName(), settings.clusterDir().getName(), "versions", "engine.conf"), warnings);
+        }
     }
 
     private RestoredState restoreOrReplaceLog()

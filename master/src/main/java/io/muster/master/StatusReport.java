@@ -9,6 +9,7 @@ import io.muster.master.engine.Engine;
 import io.muster.master.engine.NodeView;
 import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.settings.ClusterSettings;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.metrics.EngineMetrics;
 import io.muster.master.settings.SettingsInForce;
 import io.muster.master.witness.Witness;
@@ -123,9 +124,9 @@ final class StatusReport
     {
         counters.featureLevel.setRelease(settings.level().inForce());
         counters.featureLevelSupported.setRelease(settings.level().supported());
-        counters.strict.setRelease(settings.inForce().isStrict() ? 1 : 0);
         final SettingsInForce reported = counters.settings.get();
-        if (settings.changes() != (reported == null ? 0 : reported.changes()))
+        if (settings.level().inForce() >= FeatureLevel.FLOOR &&
+            (reported == null || settings.changes() != reported.changes()))
         {
             counters.settings.set(
                 new SettingsInForce(settings.inForce(), settings.changes(), settings.level().inForce()));

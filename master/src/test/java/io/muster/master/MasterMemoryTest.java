@@ -150,11 +150,15 @@ class MasterMemoryTest
     }
 
     @Test
-    void shouldOnlyWarnOfALimitThatAReleaseHasAccepted()
+    void shouldNotConvertAnOldLogWhoseLimitsDoNotFit()
     {
-        start(EngineSettings.DEFAULT, inLog(TOO_LARGE, FeatureLevel.WORLD));
+        final SettingsPublisher publisher =
+            new SettingsPublisher(null, EngineSettings.DEFAULT, null, memory::require, null);
 
-        assertLinesMatch(List.of("M0107 .*-XX:MaxDirectMemorySize=.*"), warnings);
+        final CodedException refusal =
+            assertThrows(CodedException.class, () -> publisher.poll(true, inLog(TOO_LARGE, FeatureLevel.WORLD), 0));
+
+        assertLinesMatch(List.of("M0107 .*-XX:MaxDirectMemorySize=.*"), List.of(refusal.getMessage()));
     }
 
     @Test

@@ -28,6 +28,17 @@ class MasterSettingsTest
     }
 
     @Test
+    void shouldAcceptStrictWithoutListingItAndRefuseToTurnItOff()
+    {
+        final Settings settings = Settings.of(null, Map.of("master.strict", "true"));
+        new MasterSettings(settings);
+        settings.validate();
+
+        assertEquals(-1, settings.toText().indexOf("master.strict"));
+        assertEquals(ErrorCode.SETTINGS_CONTRADICT, refusal("master.strict", "false"));
+    }
+
+    @Test
     void shouldRefuseInconsistentTimes()
     {
         assertEquals(ErrorCode.SETTINGS_CONTRADICT, refusal("master.leaderTimeout", "100ms"));

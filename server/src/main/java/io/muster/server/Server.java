@@ -3,6 +3,7 @@ package io.muster.server;
 import io.muster.admin.AdminNode;
 import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
+import io.muster.master.conversion.DataCopy;
 import io.muster.match.MatchNode;
 import io.muster.node.NodeResources;
 import io.muster.node.alert.AlertKind;
@@ -48,6 +49,7 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -233,6 +235,10 @@ public final class Server implements Node
     /** An exception that ends a thread of the master ends the process. One of a game or a library must not. */
     private void startMaster()
     {
+        if (Files.exists(DataCopy.in(plan.data())))
+        {
+            master.skipCopyOfOldData();
+        }
         final Thread.UncaughtExceptionHandler ofMaster = master.takeThreadFailureHandler(onFailure);
         nodes.add(resources.add(new StartingNode(master, new ThreadGroup("master")
         {

@@ -1,5 +1,6 @@
 package io.muster.server;
 
+import io.muster.master.conversion.DataCopy;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.BuildVersion;
 import io.muster.node.disk.DurableFiles;
@@ -19,6 +20,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -140,6 +142,23 @@ final class ServerDirectory implements AutoCloseable
             lock();
         }
         FileTrees.delete(ServerBuffers.in(plan.data()));
+        if (featureLevel > 0 && featureLevel < FeatureLevel.FLOOR && plan.serverCount() == 1)
+        {
+            copyOldData();
+        }
+    }
+
+    /**
+     * Copies all that the nodes are going to convert, which leaves out captures, events and backups. The stamp rises at
+     * once, so that no later start replaces the copy with data that are converted in part. One of several servers may
+     * still have to return to its release, so only its master makes a copy.
+     */
+    private void copyOldData()
+    {
+        DataCopy.make(plan.data(),
+            List.of("conf", "muster.conf", masterDir.getFileName().toString(), "ratings", "spool", "store"),
+            Settings::printWarning);
+        stamp(FeatureLevel.NEWEST);
     }
 
     private void lock() throws IOException

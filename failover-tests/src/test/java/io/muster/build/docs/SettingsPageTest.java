@@ -54,7 +54,7 @@ class SettingsPageTest
 
     private static final String COMMON = """
         server.domain session.host session.playerHost session.webSocketPort session.tlsCertFile session.tlsKeyFile
-        session.trustedProxies session.connectionsMax master.strict master.grace game.workers game.durable
+        session.trustedProxies session.connectionsMax master.grace game.workers game.durable
         game.enginePorts store.url accounts.url accounts.issuers accounts.steam.appId mail.url mail.from server.diskMax
         server.backupInterval admin.backupDir server.alertWebhook server.alertMail events.webhook.url""";
 

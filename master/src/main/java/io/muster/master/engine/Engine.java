@@ -359,7 +359,7 @@ public final class Engine
         {
             beginEntry(timestampMs, position);
             final int levelBefore = settings().level().inForce();
-            final boolean wasStrict = settings().inForce().isStrict();
+            final boolean wasStrict = settings().isStrict();
             settingsCommands.apply();
             notifyOfRules(levelBefore, wasStrict);
         }
@@ -387,7 +387,7 @@ public final class Engine
             final int levelBefore = settings().level().inForce();
             levelCommands.apply(command);
             settingsCommands.enforce();
-            notifyOfRules(levelBefore, settings().inForce().isStrict());
+            notifyOfRules(levelBefore, settings().isStrict());
         }
         return outcome;
     }
@@ -420,7 +420,7 @@ public final class Engine
     private void notifyOfRules(final int levelBefore, final boolean wasStrict)
     {
         final boolean isRaised = settings().level().inForce() > levelBefore;
-        if (!isRaised && settings().inForce().isStrict() == wasStrict)
+        if (!isRaised && settings().isStrict() == wasStrict)
         {
             return;
         }

@@ -8,9 +8,10 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.event.NodeEvents;
 import io.muster.master.engine.settings.ClusterSettings;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.settings.LaterLevelException;
 
-/** Raises the feature level at the request of an operator. */
+/** Raises the feature level at the request of an operator, or of the first leader on old data. */
 final class LevelCommands
 {
     private final NodeDirectory nodes;
@@ -34,7 +35,10 @@ final class LevelCommands
         {
             return ApplyResult.SETTINGS_STALE;
         }
-        for (Node node = nodes.first(); node != null; node = nodes.next(node))
+        // The nodes of old data count as up, although they were stopped. They stay so, as after any restart, which
+        // keeps their saved games. If such a node still runs, its batches are refused.
+        final boolean isConversion = settings.level().inForce() < FeatureLevel.FLOOR && level > FeatureLevel.FLOOR;
+        for (Node node = nodes.first(); node != null && !isConversion; node = nodes.next(node))
         {
             if (node.isUp() && node.featureLevel() < level && level > settings.level().inForce())
             {
@@ -50,7 +54,7 @@ final class LevelCommands
         settings.raise(command.featureLevel());
     }
 
-    /** Sends the level and {@code master.strict} to all nodes that are up. */
+    /** Sends the level to all nodes that are up. */
     void sendRules(final NodeEvents events)
     {
         if (settings.level().has(Capability.STRICT_RULES))

@@ -1,5 +1,6 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RegisterNodeDecoder;
@@ -14,6 +15,7 @@ import io.muster.master.engine.event.NodeEvents;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.role.NodeRoles;
 import io.muster.master.engine.role.UnusedGameTypes;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.suspension.Suspensions;
 import org.agrona.DirectBuffer;
 
@@ -23,6 +25,7 @@ final class LinkReceiver
     private final CommandBatchReader batch = new CommandBatchReader();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final RegisterNodeDecoder registerNode = new RegisterNodeDecoder();
+    private final FeatureLevel level;
     private final NodeDirectory nodes;
     private final UnusedGameTypes unusedGameTypes;
     private final Incarnations incarnations;
@@ -49,6 +52,7 @@ final class LinkReceiver
         final NodeCommands nodeCommands,
         final Events events)
     {
+        level = directories.settings().level();
         nodes = directories.nodes();
         unusedGameTypes = new UnusedGameTypes(directories);
         this.incarnations = incarnations;
@@ -81,6 +85,10 @@ final class LinkReceiver
         if (batch.incarnation() < node.incarnation())
         {
             return ApplyResult.INCARNATION_STALE;
+        }
+        if (node.isUp() && level.has(Capability.ONE_BEHAVIOUR) && !level.isSupportedBy(node.featureLevel()))
+        {
+            return ApplyResult.BUILD_TOO_OLD;
         }
         return node.isUp() ? refusalOf(node.kind(), node.outbox().lastSeq()) : ApplyResult.NODE_UNKNOWN;
     }

@@ -5,6 +5,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
+import io.aeron.security.NullCredentialsSupplier;
 import io.muster.node.MonotonicEpochClock;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.MasterMembers;
@@ -36,6 +37,15 @@ public final class LogClient
     /** Half of the shortest {@code master.sessionTimeout}, so that no session needs a keep-alive. */
     private static final long IDLE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int SESSIONS_MAX = 16;
+    /** Any credentials pass the {@code SessionGate} while nodes must wait. */
+    private static final NullCredentialsSupplier OF_REPLICA = new NullCredentialsSupplier()
+    {
+        @Override
+        public byte[] encodedCredentials()
+        {
+            return new byte[1];
+        }
+    };
 
     private final Semaphore permits = new Semaphore(SESSIONS_MAX);
     /** The session that was used last comes first. */
@@ -104,6 +114,7 @@ public final class LogClient
             session.cluster = AeronCluster.connect(new AeronCluster.Context()
                 .aeron(session.aeron)
                 .ownsAeronClient(false)
+                .credentialsSupplier(OF_REPLICA)
                 .egressListener(session)
                 .ingressChannel("aeron:udp?term-length=64k")
                 .ingressEndpoints(members.ingressEndpoints())

@@ -61,8 +61,10 @@ public final class EngineSettingsParser
             "master.standbysMax", base.standbysMax(), 1, 1 << 26, "instances that have a standby or a move");
         values[ClusterSetting.FEED_MAX.value()] = settings.count(
             "master.feedMax", base.feedMax(), 1_024, 1 << 20, "records of 64 bytes that wait for the store");
-        values[ClusterSetting.STRICT.value()] = settings.flag(
-            "master.strict", base.isStrict(), "the safe rules for accounts, assets and sample games") ? 1 : 0;
+        if (settings.alwaysOn("master.strict", "remove it, and see docs/reference/upgrade-notes.md#safe-rules"))
+        {
+            values[ClusterSetting.STRICT.value()] = 1;
+        }
         return EngineSettings.of(values)
             .with(ClusterSetting.USERS_MAX, usersMax)
             .with(ClusterSetting.INSTANCES_MAX, instancesMax)

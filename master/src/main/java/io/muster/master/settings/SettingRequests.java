@@ -13,7 +13,6 @@ import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.operator.LogClient;
 import io.muster.node.error.CodedException;
-import io.muster.node.error.ErrorCode;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer.PageRequest;
 import io.muster.node.time.RunClock;
@@ -123,12 +122,6 @@ public final class SettingRequests
         final long[] before = ClusterSettings.valuesOf(present.values(), 0, 0);
         final long[] after = ClusterSettings.valuesOf(changed, 0, 0);
         final int[] numbers = IntStream.range(0, after.length).filter((i) -> before[i] != after[i]).toArray();
-
-        if (IntStream.of(numbers).anyMatch((number) -> number >= ClusterSettings.endAt(present.featureLevel())))
-        {
-            return PageReply.of(200, ErrorCode.VALUE_REFUSED.code() + " the setting does not exist at feature level " +
-                present.featureLevel() + "; finalize the upgrade first\n");
-        }
         final Optional<PageReply> shortage =
             grows.test(present.values(), changed) ? shortageOf(changed, present.featureLevel()) : Optional.empty();
         if (shortage.isPresent())

@@ -4,7 +4,6 @@ import io.muster.codecs.ChangeSettingsEncoder;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RaiseFeatureLevelEncoder;
-import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
@@ -18,20 +17,20 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
-import java.util.stream.IntStream;
 
 /**
  * Writes the limits and times of this replica's settings file into a new log. The first leader sends them as a client
  * of its own cluster, because only an entry of the log reaches all replicas alike. It adds the id of the new cluster,
- * and the newest feature level that this build knows.
+ * and the newest feature level that this build knows. A log below the floor is raised to that level in the same way.
  * <p>
  * The service's thread polls this class. The client blocks while it connects, so it runs on a thread of its own.
  */
 public final class SettingsPublisher
 {
+    /** An older tick is part of a replay, and later entries may change the settings and the level again. */
+    public static final long RECENT_MS = 2_000;
+
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
-    /** An older entry is part of a replay, and later entries may change the settings again. */
-    private static final long RECENT_MS = 2_000;
     private static final int BUFFER_BYTES = 512;
 
     private final long clusterId = new SecureRandom().nextLong();
@@ -67,10 +66,10 @@ public final class SettingsPublisher
         this.warnings = warnings;
     }
 
-    /** Sends the settings if this replica leads and the log has none. */
+    /** Sends the settings if this replica leads and the log has none, or raises the level of an old log. */
     public int poll(final boolean isLeader, final ClusterSettings inForce, final long nowNs)
     {
-        if (inForce.changes() > 0)
+        if (inForce.level().inForce() >= FeatureLevel.FLOOR)
         {
             return 0;
         }
@@ -78,10 +77,11 @@ public final class SettingsPublisher
         {
             return 0;
         }
-        // Once the limits are in the log, a corrected file would not lower them.
-        memory.accept(configured, FeatureLevel.NEWEST);
+        // Once the limits and the level are in the log, neither a corrected file nor the old release would help.
+        final boolean isNew = inForce.changes() == 0;
+        memory.accept(isNew ? configured : inForce.inForce(), FeatureLevel.NEWEST);
         nextTryNs = nowNs + RETRY_NS;
-        sender = new Thread(this::send, "settings-publisher");
+        sender = new Thread(() -> send(isNew), "settings-publisher");
         sender.setDaemon(true);
         sender.start();
         return 1;
@@ -107,42 +107,23 @@ public final class SettingsPublisher
         }
     }
 
-    /**
-     * Sends the settings once. After a failure the next poll tries again.
-     * <p>
-     * An earlier build skips an entry with a setting that it does not know. So the feature level follows in an entry of
-     * its own, which changes nothing here, and stops such a build with a clear error.
-     */
-    private void send()
+    /** Sends the entry once. After a failure the next poll tries again. */
+    private void send(final boolean isNew)
     {
         final UnsafeBuffer message = new UnsafeBuffer(new byte[BUFFER_BYTES]);
-        final int[] sent = sentSettings();
-        if (SettingRequests.exchange(log, message, encode(message, sent)) == RefusalCode.NONE &&
-            sent[sent.length - 1] >= ClusterSettings.endAt(FeatureLevel.FIRST))
-        {
-            SettingRequests.exchange(log, message, new RaiseFeatureLevelEncoder()
-                .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder()).featureLevel(FeatureLevel.NEWEST).limit());
-        }
+        SettingRequests.exchange(log, message, isNew ? encodeSettings(message) : new RaiseFeatureLevelEncoder()
+            .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder()).featureLevel(FeatureLevel.NEWEST).limit());
     }
 
-    /** Returns the numbers of the first level's settings, and of later settings that differ from their defaults. */
-    private int[] sentSettings()
-    {
-        final long[] values = configured.values();
-        final long[] defaults = EngineSettings.DEFAULT.values();
-        return IntStream.range(1, values.length)
-            .filter((it) -> it < ClusterSettings.endAt(FeatureLevel.FIRST) || values[it] != defaults[it]).toArray();
-    }
-
-    private int encode(final UnsafeBuffer message, final int[] sent)
+    private int encodeSettings(final UnsafeBuffer message)
     {
         final long[] values = ClusterSettings.valuesOf(configured, clusterId, FeatureLevel.NEWEST);
         final ChangeSettingsEncoder encoder = new ChangeSettingsEncoder();
         final ChangeSettingsEncoder.SettingsEncoder group =
             encoder.wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
                 .changesSeen(0)
-                .settingsCount(sent.length);
-        for (final int setting : sent)
+                .settingsCount(values.length - 1);
+        for (int setting = 1; setting < values.length; setting++)
         {
             group.next().value(values[setting]).setting(ClusterSetting.get((short)setting));
         }

@@ -1,7 +1,5 @@
 package io.muster.master.witness;
 
-import io.muster.master.engine.schema1.Schema1Log;
-import io.muster.node.error.ErrorCode;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Int2IntHashMap;
 
@@ -30,7 +28,6 @@ public final class Witness
     private final int majority;
     private long witnessed;
     private long disagreements;
-    private boolean hasAgreed;
 
     /**
      * @param peerIds  member ids of the other replicas.
@@ -91,22 +88,6 @@ public final class Witness
             peers[index].claims.add(position, digest);
             compare(peers[index]);
         }
-    }
-
-    /**
-     * True if the digests of another replica can be compared with those of this one. Those of schema 1 cannot. Such a
-     * replica is ignored if this one already has another witness, so that a forgotten process stops no cluster.
-     *
-     * @throws io.muster.node.error.CodedException OTHER_MASTER_TOO_OLD, if this replica has no witness yet.
-     */
-    public boolean isComparable(final int memberId, final int schemaVersion)
-    {
-        if (schemaVersion <= Schema1Log.VERSION && !hasAgreed)
-        {
-            throw ErrorCode.OTHER_MASTER_TOO_OLD.exception("master " + memberId + " runs release 0.1, which " +
-                "cannot be upgraded one master at a time; stop all processes, then start them with this version");
-        }
-        return schemaVersion > Schema1Log.VERSION;
     }
 
     /** Returns the highest position that a majority has applied with the result of this replica. */
@@ -195,7 +176,6 @@ public final class Witness
 
     private void onAgreement(final PeerClaims peer, final long position)
     {
-        hasAgreed = true;
         peer.agreed = position;
         for (final PeerClaims candidate : peers)
         {

@@ -15,7 +15,9 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StreamIds;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.master.conversion.PeerReleases;
 import io.muster.master.disk.DiskStallDetector;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.peer.RetriedPublication;
 import io.muster.node.settings.MasterMembers;
 import io.muster.node.settings.MasterMembers.Member;
@@ -58,6 +60,7 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
     private final BufferClaim claim = new BufferClaim();
     private final int memberId;
     private final Witness witness;
+    private final PeerReleases releases;
     private final DiskStallDetector disk;
     private final Subscription subscription;
     private final List<PeerPublication> publications = new ArrayList<>();
@@ -85,6 +88,8 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
         this.disk = disk;
         this.gatherNs = gatherNs;
         this.framesRefused = framesRefused;
+        releases = new PeerReleases(members.all().stream().mapToInt(Member::memberId).filter((id) -> id != memberId)
+            .toArray());
         subscription = aeron.addSubscription(
             "aeron:udp?endpoint=" + members.member(memberId).endpoint(ReplicaPort.WITNESS), StreamIds.WITNESS);
         for (final Member member : members.all())
@@ -95,6 +100,12 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
                     "aeron:udp?term-length=64k|endpoint=" + member.endpoint(ReplicaPort.WITNESS), StreamIds.WITNESS)));
             }
         }
+    }
+
+    /** Returns the releases of the other replicas. */
+    public PeerReleases releases()
+    {
+        return releases;
     }
 
     /** Sets the leader. */
@@ -204,7 +215,9 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
             case AppliedDecoder.TEMPLATE_ID ->
             {
                 applied.wrapAndApplyHeader(buffer, offset, header);
-                if (witness.isComparable(applied.memberId(), header.version()))
+                releases.onMessage(applied.memberId(), header.version());
+                // A forgotten process of an old release, whose digests may differ, must not stop a cluster.
+                if (header.version() >= FeatureLevel.FLOOR)
                 {
                     witness.onPeerApplied(applied.memberId(), applied.position(), applied.digest());
                 }

@@ -1,15 +1,11 @@
 package io.muster.master.witness;
 
 import com.sun.management.ThreadMXBean;
-import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.node.error.CodedException;
-import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -75,26 +71,6 @@ class WitnessTest
         witness.onPeerApplied(C, 64, 13);
 
         assertThrows(DivergenceException.class, () -> witness.onPeerApplied(D, 64, 13));
-    }
-
-    @Test
-    void shouldRefuseToRunAmongMastersOfSchema1()
-    {
-        apply(64);
-
-        final CodedException refusal = assertThrows(CodedException.class, () -> witness.isComparable(B, 1));
-        assertEquals(ErrorCode.OTHER_MASTER_TOO_OLD, refusal.error());
-        assertTrue(refusal.getMessage().contains("stop all processes, then start"), refusal::getMessage);
-        assertTrue(witness.isComparable(B, MessageHeaderDecoder.SCHEMA_VERSION));
-    }
-
-    @Test
-    void shouldIgnoreAMasterOfSchema1OnceAnotherAgrees()
-    {
-        apply(64);
-        witness.onPeerApplied(C, 64, digestOf(64));
-
-        assertFalse(witness.isComparable(B, 1));
     }
 
     @Test

@@ -45,6 +45,7 @@ import static io.muster.node.error.ErrorCode.SETTING_UNKNOWN;
 public final class Settings
 {
     private static final String TYPOGRAPHIC_QUOTES = "\u2018\u2019\u201A\u201C\u201D\u201E\u00AB\u00BB";
+    private static final String UNLISTED = "always on";
     private static final String MASKED = "********";
     private static final Pattern IN_QUOTES = Pattern.compile("([\"'])(.*)\\1");
     /** A duration or size in this form is shown as it was given, and any other is converted to this form. */
@@ -258,6 +259,21 @@ public final class Settings
         return value;
     }
 
+    /**
+     * Reads a flag whose behaviour is always on. It may still be given as true, and is not listed.
+     *
+     * @param step for an operator that asks for false.
+     * @return true if it is given.
+     */
+    public boolean alwaysOn(final String name, final String step)
+    {
+        if (!flag(name, true, UNLISTED))
+        {
+            throw error(SETTINGS_CONTRADICT, name, "cannot be turned off; " + step);
+        }
+        return isGiven(name);
+    }
+
     /** Reads one of the constants of an enum, in either case. */
     public <E extends Enum<E>> E choice(final String name, final E defaultValue, final String sentence)
     {
@@ -335,14 +351,14 @@ public final class Settings
     public String toText()
     {
         final StringBuilder page = new StringBuilder();
-        declared.forEach((name, setting) -> page.append(setting.line(name)).append('\n'));
+        listed().forEach((entry) -> page.append(entry.getValue().line(entry.getKey())).append('\n'));
         return page.toString();
     }
 
     /** Returns all declared settings, sorted by name. Secrets are masked. */
     public List<SettingDescription> describe()
     {
-        return declared.entrySet().stream().map((entry) -> new SettingDescription(
+        return listed().map((entry) -> new SettingDescription(
             entry.getKey(), entry.getValue().value(), entry.getValue().range(), entry.getValue().sentence(),
             sourceOf(entry.getKey()))).toList();
     }
@@ -352,6 +368,11 @@ public final class Settings
     {
         return config.entrySet().stream().map((given) -> String.join(".", ConfigUtil.splitPath(given.getKey())))
             .collect(Collectors.toMap((name) -> name, (name) -> commaSeparated(name, "", "")));
+    }
+
+    private Stream<Map.Entry<String, Setting>> listed()
+    {
+        return declared.entrySet().stream().filter((entry) -> !entry.getValue().sentence().equals(UNLISTED));
     }
 
     private String sourceOf(final String name)

@@ -144,15 +144,16 @@ public final class Areas implements SeatFeature
         return areas.byName(definition.area()) != NONE ? Integer.MAX_VALUE : areas.table.slab().room();
     }
 
-    /** Notes the edition of a game, before its first players get their seats. */
+    /** Allows travel before the first players get their seats. At level 7 only a game with an edition has that. */
     public void on(final Node from, final InstanceStartedDecoder command)
     {
         final int instance = instances.byId(command.instanceId());
-        if (command.edition() != 0 && command.edition() != InstanceStartedDecoder.editionNullValue() &&
-            level.has(Capability.GROUP_TRAVEL) && instance != NONE && !instances.isRunning(instance) &&
+        final boolean mayTravel = level.has(Capability.ONE_BEHAVIOUR) || level.has(Capability.GROUP_TRAVEL) &&
+            command.edition() != 0 && command.edition() != InstanceStartedDecoder.editionNullValue();
+        if (mayTravel && instance != NONE && !instances.isRunning(instance) &&
             instances.nodeId(instance) == from.nodeId())
         {
-            instances.rooms().setEdition(instance, isLayer(instance));
+            instances.rooms().allowTravel(instance, isLayer(instance));
         }
     }
 

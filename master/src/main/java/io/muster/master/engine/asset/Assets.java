@@ -61,11 +61,11 @@ public final class Assets
         refusals = events.refusals();
     }
 
-    /** True if players may move an asset: always, unless the cluster is strict. */
+    /** True if players may move an asset. Through level 7 each asset moves in a cluster that is not strict. */
     public boolean mayMove(final DirectBuffer name)
     {
         final int asset = table.find(AssetIds.of(name));
-        return !directories.settings().inForce().isStrict() ||
+        return !directories.settings().isStrict() ||
             asset != Slab.NONE && hasName(asset, name) && slab.get(asset, IS_TRADABLE) == 1;
     }
 

@@ -21,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.List;
 
 /**
- * Keeps the sample games out of a strict cluster that has games of its own, since the samples pay coins to anybody. The
+ * Keeps the sample games out of a cluster that has games of its own, since the samples pay coins to anybody. The
  * master decides, because a game node without the studio's jar cannot know of the studio's games.
  */
 public final class Samples implements Feature
@@ -66,8 +66,11 @@ public final class Samples implements Feature
     public void addDeployed(final int gameType)
     {
         final boolean hadOwnGames = samples.hasOwnGames();
+        final int samplesBefore = samples.count();
         samples.addOwnGame(directories.gameTypes().head(gameType), directories.gameTypes().tail(gameType));
-        if (!hadOwnGames)
+        final boolean replacesSample =
+            samples.count() < samplesBefore && directories.settings().level().has(Capability.ONE_BEHAVIOUR);
+        if (!hadOwnGames || replacesSample)
         {
             outboxes.sendToAll(directories.nodes(), NodeKind.GAME, encode());
             outboxes.sendToAll(directories.nodes(), NodeKind.MATCH, encode());

@@ -89,8 +89,8 @@ public final class RoomDirectory
         setOptions(instance, 0, 0, true);
     }
 
-    /** Marks an instance whose game has an edition. */
-    public void setEdition(final int instance, final boolean isLayer)
+    /** Marks an instance whose players travel in groups, and keep their tickets if it is a layer. */
+    public void allowTravel(final int instance, final boolean isLayer)
     {
         slab.put(instance, RoomFields.TRAVEL, isLayer ? RoomFields.WITH_TICKETS : RoomFields.IN_GROUPS);
     }

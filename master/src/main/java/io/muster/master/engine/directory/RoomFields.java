@@ -44,7 +44,7 @@ final class RoomFields
     static final Field IS_PRIVATE = ROOMS.internal("private", RoomRecordDecoder.isPrivateEncodingOffset(), Byte.BYTES);
     static final Field TRAVEL = ROOMS.internal("travel", RoomRecordDecoder.travelEncodingOffset(), Byte.BYTES);
 
-    /** The values of {@link #TRAVEL} for a game with an edition. */
+    /** The values of {@link #TRAVEL} other than 0, which an instance from before level 8 may have. */
     static final int IN_GROUPS = 1;
     static final int WITH_TICKETS = 2;
 

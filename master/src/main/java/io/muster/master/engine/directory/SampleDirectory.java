@@ -45,7 +45,7 @@ public final class SampleDirectory
     /** True if no sample may run. */
     public boolean areOff()
     {
-        return settings.inForce().isStrict() && hasOwnGames();
+        return settings.isStrict() && hasOwnGames();
     }
 
     /** True if a node has ever had a game that is no sample. */

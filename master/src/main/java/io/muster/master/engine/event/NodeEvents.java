@@ -41,7 +41,7 @@ public final class NodeEvents
         nodeRegistered.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .leaseMs(settings.inForce().leaseMs())
             .featureLevel(settings.level().inForce())
-            .isStrict(settings.inForce().isStrict() ? BooleanType.TRUE : BooleanType.FALSE);
+            .isStrict(settings.isStrict() ? BooleanType.TRUE : BooleanType.FALSE);
         outboxes.send(node, HEADER_BYTES + nodeRegistered.encodedLength());
     }
 
@@ -49,7 +49,7 @@ public final class NodeEvents
     {
         rulesChanged.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .featureLevel(settings.level().inForce())
-            .isStrict(settings.inForce().isStrict() ? BooleanType.TRUE : BooleanType.FALSE);
+            .isStrict(settings.isStrict() ? BooleanType.TRUE : BooleanType.FALSE);
         outboxes.send(node, HEADER_BYTES + rulesChanged.encodedLength());
     }
 

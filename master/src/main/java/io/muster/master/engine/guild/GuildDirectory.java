@@ -65,6 +65,8 @@ final class GuildDirectory
         GUILDS.internal("joins", GuildRecordDecoder.joinsEncodingOffset(), Integer.BYTES);
     private static final Field UNANNOUNCED = GUILDS.internal(
         "unannounced", GuildRecordDecoder.isUnannouncedEncodingOffset(), Byte.BYTES, IndexDefinition.Kind.GROUP);
+    private static final Field IS_BANK_OPEN =
+        GUILDS.internal("bank-open", GuildRecordDecoder.isBankOpenEncodingOffset(), Byte.BYTES);
     private static final Field[] PERMISSIONS =
         fieldsOfRanks("permissions-", GuildRecordDecoder.permissionsEncodingOffset(), Short.BYTES);
     private static final Field[] RANK_NAMES =
@@ -109,6 +111,20 @@ final class GuildDirectory
         slab.put(guild, ADMISSION, admission.value());
         table.link(guild);
         return guild;
+    }
+
+    /** Lets the members of all present guilds withdraw any asset from now on. */
+    void openBanks()
+    {
+        for (int guild = slab.next(0); guild != NONE; guild = slab.next(guild + 1))
+        {
+            slab.put(guild, IS_BANK_OPEN, 1);
+        }
+    }
+
+    boolean isBankOpen(final int guild)
+    {
+        return slab.get(guild, IS_BANK_OPEN) == 1;
     }
 
     /** Ends a guild without members. Its record keeps the name taken. */

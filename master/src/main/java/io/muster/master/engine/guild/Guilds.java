@@ -1,6 +1,7 @@
 package io.muster.master.engine.guild;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeGuildDecoder;
 import io.muster.codecs.DefineGuildRankDecoder;
 import io.muster.codecs.DescribeGuildDecoder;
@@ -195,12 +196,13 @@ public final class Guilds implements SeatFeature
         }
         final RefusalCode code = rosters.refusalOf(
             guild, actorId, action == GuildAction.DEPOSIT ? GuildPermission.DEPOSIT : GuildPermission.WITHDRAW);
-        if (code != RefusalCode.NONE || !assets.mayMove(text))
+        final boolean mayMove = assets.mayMove(text) || action == GuildAction.WITHDRAW && guilds.isBankOpen(guild);
+        if (code != RefusalCode.NONE || !mayMove)
         {
             return code != RefusalCode.NONE ? code : RefusalCode.ASSET_NOT_TRADABLE;
         }
         // The store decides by the seat that holds the account. During a join that may be the old or the new seat.
-        final boolean isGuarded = action == GuildAction.DEPOSIT && settings.inForce().isStrict();
+        final boolean isGuarded = action == GuildAction.DEPOSIT && settings.isStrict();
         final boolean isPlayer = isGuarded && users.instanceId(user) != 0 && !users.isSpectator(user);
         if (isPlayer && users.isPending(user))
         {
@@ -241,6 +243,17 @@ public final class Guilds implements SeatFeature
     public void on(final EndGuildTransferDecoder command)
     {
         guildEvents.notifyTransfer(command);
+    }
+
+    /** A cluster that was not strict has taken deposits of any asset, which must not be locked into their guilds. */
+    @Override
+    public void onLevelRaised(final int levelBefore)
+    {
+        if (levelBefore < Capability.ONE_BEHAVIOUR.level() && settings.level().has(Capability.ONE_BEHAVIOUR) &&
+            !settings.inForce().isStrict())
+        {
+            guilds.openBanks();
+        }
     }
 
     @Override

@@ -375,7 +375,7 @@ final class Rosters
     {
         final long guildId = guilds.id(guild);
         events.begin(guild, GuildAction.DISBAND, actorId, guilds.leaderId(guild))
-            .isStrict(settings.inForce().isStrict() ? BooleanType.TRUE : BooleanType.FALSE);
+            .isStrict(settings.isStrict() ? BooleanType.TRUE : BooleanType.FALSE);
         events.publish(guild, reason);
         while (members.first(guildId) != GuildMembers.NONE)
         {

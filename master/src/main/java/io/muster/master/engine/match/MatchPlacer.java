@@ -48,7 +48,7 @@ final class MatchPlacer
     private int players;
     /**
      * True if all players get their seats by one journey, or none does: if one of them has a seat in an area, and in a
-     * new match of a game with the edition, which must not begin without a player that logs out at the last moment.
+     * new match, which must not begin without a player that logs out at the last moment.
      */
     private boolean isJourney;
     private int attributeBytes;

@@ -1,5 +1,6 @@
 package io.muster.master.engine.seat;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.VersionState;
 import io.muster.master.engine.directory.ClientTypes;
@@ -17,6 +18,7 @@ import io.muster.master.engine.directory.ServerSupplies.Outlook;
 import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.operation.OperationDirectory;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Slab;
 import org.agrona.collections.IntArrayList;
 
@@ -32,6 +34,7 @@ import java.util.function.IntPredicate;
  */
 public final class Placement
 {
+    private final FeatureLevel level;
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
     private final GameTypeDirectory gameTypes;
@@ -59,6 +62,7 @@ public final class Placement
     {
         this.hasRoomForResults = hasRoomForResults;
         this.operations = operations;
+        level = directories.settings().level();
         nodes = directories.nodes();
         instances = directories.instances();
         gameTypes = directories.gameTypes();
@@ -89,7 +93,7 @@ public final class Placement
     }
 
     /**
-     * Selects a node for a match. A game without an edition waits while its region is full, as in release 0.4, and
+     * Selects a node for a match. Before level 8 a game without an edition waits while its region is full, and
      * leaves the region only if no node there runs the game.
      *
      * @param regionHash that the latencies of the tickets have chosen, or 0.
@@ -105,11 +109,12 @@ public final class Placement
             findNear(regionHash, typeHead, typeTail, seatsAsked) : refusal;
     }
 
-    /** True if the version for new instances of a game has an edition. */
+    /** True from level 8 on. Before that, true if the version for new instances of a game has an edition. */
     public boolean hasEdition(final int gameType)
     {
         final int live = versions.mainGameOf(gameType);
-        return live != Slab.NONE && versions.ofGame(live, VersionDirectory.EDITION) != 0;
+        return level.has(Capability.ONE_BEHAVIOUR) ||
+            live != Slab.NONE && versions.ofGame(live, VersionDirectory.EDITION) != 0;
     }
 
     /** Selects a node of a region, or else of the nearest region that has room. */

@@ -55,6 +55,12 @@ public final class ClusterSettings
         return inForce;
     }
 
+    /** True if the safe rules for assets and sample games hold. Through level 7 a value of the log decides that. */
+    public boolean isStrict()
+    {
+        return level.has(Capability.ONE_BEHAVIOUR) || inForce.isStrict();
+    }
+
     /** Returns the random number that the first leader drew, or 0 until it is in the log. */
     public long clusterId()
     {

@@ -28,7 +28,7 @@ import io.muster.codecs.ClusterSetting;
  * @param mutesMax       mutes of all accounts.
  * @param reclaimMs      time after its lease for which a silent game node keeps its instances.
  * @param standbysMax    instances that have a standby or a move. Further instances run alone.
- * @param isStrict       true for the safe rules that would stop a released program; from feature level 6 on.
+ * @param isStrict       the choice of a log at level 6 or 7. The engine asks {@link ClusterSettings#isStrict}.
  * @param feedMax        records of the feed.
  */
 public record EngineSettings(

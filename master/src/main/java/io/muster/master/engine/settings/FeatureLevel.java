@@ -33,6 +33,9 @@ public final class FeatureLevel
     /** The first level at which instances survive the silence or the loss of their node. */
     public static final int SURVIVAL = 5;
 
+    /** The lowest level at which nodes run. The engine knows the earlier levels only to replay stored logs. */
+    public static final int FLOOR = 7;
+
     /** The highest level that this build supports. */
     public static final int NEWEST = MessageHeaderEncoder.SCHEMA_VERSION;
 

@@ -2,6 +2,7 @@ package io.muster.master.engine.area;
 
 import io.muster.codecs.AnnounceTypesEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangePartyEncoder;
 import io.muster.codecs.ChangeVersionEncoder;
 import io.muster.codecs.CreateForCallerEncoder;
@@ -54,6 +55,19 @@ class FromAnAreaTest
 
         assertEquals(List.of("1 refused ALREADY_SEATED", "3 refused PARTY_MEMBER_BUSY"), it.toPlayers.take());
         assertEquals(List.of("ALREADY_SEATED"), it.toMatch.take());
+    }
+
+    @Test
+    void shouldTakeAPlayerOutOfAnyAreaFromLevel8On()
+    {
+        final TravelFixture present = new TravelFixture(Capability.ONE_BEHAVIOUR.level());
+        present.edition = 0;
+        present.enter(1);
+
+        present.createRoom(1, false, "");
+
+        assertEquals(List.of(), present.toPlayers.take());
+        assertEquals(2, present.log.engine().instances());
     }
 
     @Test

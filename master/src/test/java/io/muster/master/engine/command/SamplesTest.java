@@ -73,6 +73,19 @@ class SamplesTest
     }
 
     @Test
+    void shouldEndSamplesAtLevel8WhateverTheLogSaysAboutStrict()
+    {
+        setStrict(false);
+        studio();
+        create("arena");
+
+        log.raiseFeatureLevel(Capability.ONE_BEHAVIOUR.level());
+        log.advance(100);
+
+        assertEquals(0, instances());
+    }
+
+    @Test
     void shouldNotifyOtherGameNodesAndLaterMatchNodes()
     {
         studio();

@@ -15,6 +15,7 @@ import io.muster.codecs.NameGuildEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.RevokeAccountEncoder;
+import io.muster.codecs.TransferGuildAssetEncoder;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.UserRequestEncoder;
 import io.muster.codecs.frame.FrameSchema;
@@ -221,6 +222,27 @@ class GuildsTest
             members.add(Hash64.of(i) >>> 11, 1 + i / 20, i, 0);
         }
         assertTrue(members.table().bytes() <= 100L * count, members.table().bytes() / count + " bytes");
+    }
+
+    @Test
+    void shouldKeepTheDepositsOfAClusterThatWasNotStrictWithdrawable()
+    {
+        log.raiseFeatureLevel(FeatureLevel.FLOOR);
+        assertEquals(RefusalCode.NONE, transferGems(1, guildId, GuildAction.DEPOSIT));
+
+        log.raiseFeatureLevel(FeatureLevel.NEWEST);
+        log.addRestoredReplica();
+        assertEquals(RefusalCode.NONE, name(2, 0, "larks"));
+
+        assertEquals(RefusalCode.NONE, transferGems(1, guildId, GuildAction.WITHDRAW));
+        assertEquals(RefusalCode.ASSET_NOT_TRADABLE, transferGems(1, guildId, GuildAction.DEPOSIT));
+        assertEquals(RefusalCode.ASSET_NOT_TRADABLE, transferGems(2, guildId + 1, GuildAction.WITHDRAW));
+    }
+
+    private RefusalCode transferGems(final long userId, final long id, final GuildAction action)
+    {
+        return send(userId, new TransferGuildAssetEncoder().wrapAndApplyHeader(request, 0, header).guildId(id)
+            .amount(5).action(action).asset("gems").limit());
     }
 
     private void logIn(final long id)

@@ -6,6 +6,8 @@ import io.muster.master.engine.TestNode;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.snapshot.SnapshotException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -40,6 +42,7 @@ class FeatureLevelTest
     @Test
     void shouldNotRiseWhileANodeOfAnOlderBuildIsUp()
     {
+        log.raiseFeatureLevel(PRESENT);
         final TestNode old = TestNode.session(log, 1).up();
         TestNode.session(log, 2).build(LATER).up();
         final long digest = log.engine().digest();
@@ -50,6 +53,20 @@ class FeatureLevelTest
         old.build(LATER).up();
         assertEquals(ApplyResult.APPLIED, log.raiseFeatureLevel(LATER));
         assertEquals(ApplyResult.BUILD_TOO_OLD, old.build(PRESENT).register());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 4, 5, 6 })
+    void shouldRiseFromBelowTheFloorAndRefuseTheOldNodesFromThenOn(final int oldLevel)
+    {
+        log.raiseFeatureLevel(oldLevel);
+        final TestNode old = TestNode.session(log, 1).build(FeatureLevel.FLOOR).up();
+
+        assertEquals(ApplyResult.APPLIED, log.raiseFeatureLevel(PRESENT));
+
+        assertEquals(ApplyResult.BUILD_TOO_OLD, old.heartbeat());
+        assertEquals(ApplyResult.BUILD_TOO_OLD, old.register());
+        assertEquals(ApplyResult.APPLIED, old.build(PRESENT).register());
     }
 
     @Test

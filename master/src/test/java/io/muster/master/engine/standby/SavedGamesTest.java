@@ -10,6 +10,8 @@ import io.muster.codecs.SuspendNodeEncoder;
 import io.muster.codecs.TakeOverDecoder;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
+import io.muster.master.engine.command.ApplyResult;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +47,20 @@ class SavedGamesTest
 
         assertEquals(List.of("2 after 0"), resume());
         assertEquals(1, log.engine().instances());
+    }
+
+    @Test
+    void shouldResumeTheGamesOfAnOldNodeAfterTheConversion()
+    {
+        game.build(Capability.SAVED_GAMES.level()).registerWithGamesOf(1);
+        resume();
+        final long saved = game.incarnation();
+
+        assertEquals(ApplyResult.APPLIED, log.raiseFeatureLevel(FeatureLevel.NEWEST));
+        log.advance(TestLog.SETTINGS.leaseMs() + 1_000);
+        game.build(FeatureLevel.NEWEST).registerWithGamesOf(saved);
+
+        assertEquals(2, resume().size());
     }
 
     @Test

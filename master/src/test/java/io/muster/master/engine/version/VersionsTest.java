@@ -17,10 +17,12 @@ import io.muster.codecs.PlaceMatchEncoder;
 import io.muster.codecs.PutQueueEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportFitEncoder;
+import io.muster.codecs.SamplesListedDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.TicketChangedDecoder;
 import io.muster.codecs.VersionAction;
 import io.muster.codecs.VersionLoadedEncoder;
+import io.muster.master.engine.BatchBuilder;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
@@ -49,6 +51,7 @@ class VersionsTest
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
     private final long[] requestSeqs = new long[USERS + 1];
+    private String described = GAME;
     private String current = "";
 
     VersionsTest()
@@ -216,6 +219,27 @@ class VersionsTest
             .filter((it) -> it.equals("arena") || it.equals(GAME)).toList());
     }
 
+    @Test
+    void shouldTellMatchNodesWhenALaterGameReplacesASample()
+    {
+        log.raiseFeatureLevel(Capability.ONE_BEHAVIOUR.level());
+        final TestNode withSample = TestNode.game(log, 5, 7, "poker", "lobby").up();
+        withSample.send((it) -> it.add((into, at) ->
+        {
+            final DeclareSamplesEncoder command = new DeclareSamplesEncoder().wrapAndApplyHeader(into, at, header);
+            command.samplesCount(1).next().gameType("lobby").board(0);
+            return command.encodedLength();
+        }));
+        withSample.send(BatchBuilder::deregister);
+        match.receive(0, (event, at) -> at);
+        described = "lobby";
+
+        assertEquals(RefusalCode.NONE, deploy("with-lobby", 1, 100));
+
+        assertEquals(List.of(0), match.receive(SamplesListedDecoder.TEMPLATE_ID, (event, at) ->
+            new SamplesListedDecoder().wrapAndApplyHeader(event, at, new MessageHeaderDecoder()).samples().count()));
+    }
+
     private RefusalCode deploy(final String name, final long types, final int share, final byte[]... definitions)
     {
         stage(name, definitions);
@@ -273,7 +297,7 @@ class VersionsTest
 
     private int encodeGame(final long types)
     {
-        return new DescribeGameEncoder().wrapAndApplyHeader(buffer, 0, header).types(types).gameType(GAME)
+        return new DescribeGameEncoder().wrapAndApplyHeader(buffer, 0, header).types(types).gameType(described)
             .startTimeoutMs(0).seatsMin((short)1).seatsMax((short)4).limit();
     }
 
