@@ -49,13 +49,13 @@ final class ShownNames
         }
     }
 
-    /** A member of a Java type also needs its type to be shown. The docs reach a facet by its getter instead. */
+    /** A flag also needs its command, and a member its type. The docs reach a facet by its getter instead. */
     boolean contains(final Name name)
     {
         final String pages = PAGES.getOrDefault(name.kind(), PAGES.getOrDefault(name.owner(), ".*"));
-        final String type = name.subject().substring(name.subject().lastIndexOf('.') + 1);
+        final String holder = name.subject().replaceAll(".*[. ]", "");
         return shows(pages, name.name()) &&
-            (!name.kind().equals("member") || type.matches("Player[A-Z]\\w+") || shows(pages, type));
+            (!name.kind().matches("member|flag") || holder.matches("Player[A-Z]\\w+") || shows(pages, holder));
     }
 
     private boolean shows(final String pages, final String word)
