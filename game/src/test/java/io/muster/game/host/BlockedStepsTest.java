@@ -32,7 +32,7 @@ class BlockedStepsTest
     @Test
     void shouldNameALongStepBeforeHalfTheTimeoutOfStandbysAndThenItsEnd()
     {
-        commands.linkUp();
+        register();
         worker.startCall(7);
         assertEquals(List.of(), advance(3, 50));
         assertEquals(List.of("blocked 7 TRUE"), advance(2, 50));
@@ -46,11 +46,17 @@ class BlockedStepsTest
     @Test
     void shouldNotBlameAStepForAPauseOfTheProcess()
     {
-        commands.linkUp();
+        register();
         worker.startCall(7);
         advance(1, 50);
 
         assertEquals(List.of(), advance(1, 5_000));
+    }
+
+    private void register()
+    {
+        commands.linkUp();
+        commands.send(master);
     }
 
     /** Returns the commands that some duty cycles have sent. */

@@ -1,5 +1,6 @@
 package io.muster.game.host;
 
+import io.muster.codecs.DeclareSamplesDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.game.dispatch.WorkerPool;
@@ -73,9 +74,9 @@ class GameAgentTest
         fixture.work();
         final List<String> expected = List.of(
             "declared parrot map:KEYWORD rating:INTEGER #ranked #open",
-            "declared arena hall:KEYWORD ends-tick:INTEGER #fresh");
-        assertEquals(expected, fixture.master.received.subList(0, 2));
-        assertEquals(List.of("started 7", "accepted 11"), fixture.master.received.subList(2, 4));
+            "declared arena hall:KEYWORD ends-tick:INTEGER #fresh", "template " + DeclareSamplesDecoder.TEMPLATE_ID);
+        assertEquals(expected, fixture.master.received.subList(0, 3));
+        assertEquals(List.of("started 7", "accepted 11"), fixture.master.received.subList(3, 5));
 
         fixture.master.received.clear();
         fixture.master.listener.onDown(RefusalCode.LEASE_EXPIRED);
