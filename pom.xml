@@ -110,11 +110,7 @@
         <greenmail.version>2.1.13</greenmail.version>
         <!-- The sink for Kinesis, and backups in S3: the SDK of AWS, with the HTTP client that needs only the JDK. -->
         <aws.version>2.59.7</aws.version>
-        <!-- The next three are compared with the master by benchmarks, and not part of any node. An indexed Java collection. -->
-        <cqengine.version>3.6.0</cqengine.version>
-        <!-- An SQL database in memory: indexes, a query planner, prepared statements. -->
-        <h2.version>2.5.252</h2.version>
-        <!-- The Redis client that Redis maintains. The server is a package of the operating system. -->
+        <!-- Benchmarks only: the client that Redis maintains. The server is a package of the operating system. -->
         <jedis.version>8.0.2</jedis.version>
         <!-- Jedis and Chronicle log through SLF4J, which warns at each start if there is no logger. ArchUnit's version. -->
         <slf4j.version>2.0.18</slf4j.version>
@@ -327,40 +323,6 @@
                 <groupId>org.hdrhistogram</groupId>
                 <artifactId>HdrHistogram</artifactId>
                 <version>${hdrhistogram.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>com.googlecode.cqengine</groupId>
-                <artifactId>cqengine</artifactId>
-                <version>${cqengine.version}</version>
-                <exclusions>
-                    <!-- For collections on disk, which the benchmark does not use. -->
-                    <exclusion>
-                        <groupId>org.xerial</groupId>
-                        <artifactId>sqlite-jdbc</artifactId>
-                    </exclusion>
-                    <exclusion>
-                        <groupId>com.esotericsoftware</groupId>
-                        <artifactId>kryo</artifactId>
-                    </exclusion>
-                    <exclusion>
-                        <groupId>de.javakaffee</groupId>
-                        <artifactId>kryo-serializers</artifactId>
-                    </exclusion>
-                    <!-- For queries and attributes made from text at run time. -->
-                    <exclusion>
-                        <groupId>org.antlr</groupId>
-                        <artifactId>antlr4-runtime</artifactId>
-                    </exclusion>
-                    <exclusion>
-                        <groupId>org.javassist</groupId>
-                        <artifactId>javassist</artifactId>
-                    </exclusion>
-                </exclusions>
-            </dependency>
-            <dependency>
-                <groupId>com.h2database</groupId>
-                <artifactId>h2</artifactId>
-                <version>${h2.version}</version>
             </dependency>
             <dependency>
                 <groupId>redis.clients</groupId>

@@ -69,15 +69,6 @@
             <artifactId>picocli</artifactId>
         </dependency>
         <dependency>
-            <groupId>com.googlecode.cqengine</groupId>
-            <artifactId>cqengine</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>com.h2database</groupId>
-            <artifactId>h2</artifactId>
-            <scope>runtime</scope>
-        </dependency>
-        <dependency>
             <groupId>redis.clients</groupId>
             <artifactId>jedis</artifactId>
         </dependency>
@@ -142,7 +133,7 @@
                             <goal>copy-dependencies</goal>
                         </goals>
                         <configuration>
-                            <includeGroupIds>com.googlecode.cqengine,com.googlecode.concurrent-trees,net.jodah,com.h2database,redis.clients,redis.clients.authentication,org.apache.commons,com.google.code.gson,org.json</includeGroupIds>
+                            <includeGroupIds>redis.clients,redis.clients.authentication,org.apache.commons,com.google.code.gson,org.json</includeGroupIds>
                             <includeScope>runtime</includeScope>
                             <outputDirectory>${project.build.directory}/lib</outputDirectory>
                         </configuration>

@@ -115,7 +115,6 @@ final class Architecture
             only("io.vertx..", "admin", "server.page", "game.engine"),
             only("org.yaml.snakeyaml..", "admin"),
             only("uk.co.real_logic.."),
-            only("com.googlecode.cqengine..", "benchmarks"),
             only("redis.clients..", "benchmarks"),
             only("java.sql..", "world", "replay", "benchmarks", "failover"),
             only("com.zaxxer..", "world"),

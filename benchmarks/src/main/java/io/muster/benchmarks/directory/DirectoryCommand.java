@@ -23,7 +23,7 @@ import java.util.Set;
 /** {@code muster bench directory}: compares the directory engine with other in-memory engines. */
 @Command(
     name = "directory",
-    header = "Measure the directory engine against CQEngine, H2, hash maps and Redis.",
+    header = "Measure the directory engine against hash maps and Redis.",
     description = {
         "The engines run in sequence, each in its own process, with the same users and the same queries. Their" +
             " results must be equal."
@@ -47,7 +47,7 @@ public final class DirectoryCommand implements MusterCommand
         names = "--engines",
         paramLabel = "NAME",
         split = ",",
-        description = "muster, cqengine, h2, hashMaps, redis (default: all)")
+        description = "muster, hashMaps, redis (default: all)")
     private List<String> engines = List.of();
 
     @Option(

@@ -38,8 +38,6 @@ class EngineResultsTest
     {
         assertDoesNotThrow(() -> DirectoryBenchmark.requireEqualResults(Map.of(
             "muster", measured(EngineKind.MUSTER, USERS),
-            "cqengine", measured(EngineKind.CQENGINE, USERS),
-            "h2", measured(EngineKind.H2, USERS),
             "hashMaps", measured(EngineKind.HASH_MAPS, USERS))));
     }
 

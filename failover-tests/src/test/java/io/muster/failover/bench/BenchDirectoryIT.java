@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class BenchDirectoryIT
 {
     private static final int ENDS_S = 240;
-    private static final List<String> ENGINES = List.of("muster", "cqengine", "h2", "hashMaps", "redis");
+    private static final List<String> ENGINES = List.of("muster", "hashMaps", "redis");
     private static final List<String> KEYS = List.of("insertPerSecond", "updatePerSecond", "removePerSecond",
         "lookupNs", "groupVisitNsPerMember", "rangeOf50Ns", "conjunctionNs");
     private static final List<String> OWN_KEYS = List.of("bytesPerUser", "snapshotMBPerSecond", "restoreMBPerSecond",

@@ -46,7 +46,7 @@ class ClusterCommandsIT
 {
     private static final Pattern MODULE =
         Pattern.compile("/([a-z-]+)/target/classes(?=:|$)|/muster-([a-z-]+)-[^/:]*\\.jar(?=:|$)");
-    private static final Pattern TOOLS = Pattern.compile("picocli|jline|sbe-tool|junit|archunit|h2|jedis|cqengine");
+    private static final Pattern TOOLS = Pattern.compile("picocli|jline|sbe-tool|junit|archunit|jedis");
     private static final int ENDS_S = 60;
     private static final int SUSPENDED_MS = 12_000;
 

@@ -10,10 +10,6 @@ public enum EngineKind
 {
     /** The master's own table. */
     MUSTER("muster", MusterEngine::new, () -> true),
-    /** A collection of objects with indexes and queries. */
-    CQENGINE("cqengine", CqEngine::new, () -> true),
-    /** An SQL database in memory. */
-    H2("h2", H2Engine::new, () -> true),
     /** Java collections without an engine. */
     HASH_MAPS("hashMaps", HashMapsEngine::new, () -> true),
     /** A server in another process on this machine. */
@@ -63,6 +59,6 @@ public enum EngineKind
             }
         }
         throw new IllegalArgumentException("there is no engine " + key +
-            "; there are muster, cqengine, h2, hashMaps and redis");
+            "; there are muster, hashMaps and redis");
     }
 }

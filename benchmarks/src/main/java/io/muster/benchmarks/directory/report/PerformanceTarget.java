@@ -16,7 +16,6 @@ import java.util.Map;
 public record PerformanceTarget(String sentence, String measured, boolean isMet)
 {
     private static final String MUSTER = "muster";
-    private static final String CQENGINE = "cqengine";
     private static final String HASH_MAPS = "hashMaps";
     private static final double BYTES_PER_GIB = 1L << 30;
 
@@ -31,11 +30,10 @@ public record PerformanceTarget(String sentence, String measured, boolean isMet)
         }
         atMost(targets, muster, "bytesAllocatedPerOperation", "bytes allocated per operation", 0);
         atMost(targets, muster, "bytesPerUser", "bytes per user, all indexes included", 200);
-        fasterThanOthers(targets, engines, "lookupNs", "lookup", 1);
-        fasterThanOthers(targets, engines, "conjunctionNs", "conjunction", 1);
-        fasterThanOthers(targets, only(CQENGINE, engines), "conjunctionNs", "conjunction", 5);
-        fasterThanOthers(targets, only(HASH_MAPS, engines), "nameLookupNs", "name lookup", 1);
-        fasterThanOthers(targets, only(HASH_MAPS, engines), "groupVisitNsPerMember", "group visit", 1);
+        fasterThanOthers(targets, engines, "lookupNs", "lookup");
+        fasterThanOthers(targets, engines, "conjunctionNs", "conjunction");
+        fasterThanOthers(targets, only(HASH_MAPS, engines), "nameLookupNs", "name lookup");
+        fasterThanOthers(targets, only(HASH_MAPS, engines), "groupVisitNsPerMember", "group visit");
         atMost(targets, muster, "restoreSecondsFor10M", "seconds to restore 10 million users", 10);
         atMost(targets, muster, "snapshotPauseMsFor10M", "ms wait of a change in a snapshot of 10 million", 100);
         atMost(targets, muster, "gibibytesFor10M", "GiB for 10 million users", 3);
@@ -68,8 +66,7 @@ public record PerformanceTarget(String sentence, String measured, boolean isMet)
         final List<PerformanceTarget> targets,
         final Map<String, EngineMeasurements> engines,
         final String key,
-        final String label,
-        final double factor)
+        final String label)
     {
         final double muster = engines.get(MUSTER).get(key);
         engines.forEach((name, other) ->
@@ -77,10 +74,8 @@ public record PerformanceTarget(String sentence, String measured, boolean isMet)
             if (!name.equals(MUSTER) && !Double.isNaN(other.get(key)))
             {
                 final double ratio = other.get(key) / muster;
-                final String sentence = factor == 1 ? label + " faster than " + name :
-                    String.format(Locale.ROOT, "%s >= %.0f x as fast as %s", label, factor, name);
-                targets.add(new PerformanceTarget(sentence, String.format(Locale.ROOT, "%.1f x", ratio),
-                    ratio >= factor));
+                targets.add(new PerformanceTarget(
+                    label + " faster than " + name, String.format(Locale.ROOT, "%.1f x", ratio), ratio >= 1));
             }
         });
     }
