@@ -115,6 +115,7 @@
                         <configuration>
                             <sources>
                                 <source>../replay-tools/src/shared/java</source>
+                                <source>../world/src/shared/java</source>
                             </sources>
                         </configuration>
                     </execution>

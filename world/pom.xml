@@ -93,6 +93,18 @@
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>build-helper-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>add-test-sources</id>
+                        <configuration>
+                            <sources>
+                                <source>../codecs/src/fuzz/java</source>
+                                <!-- The stores of tests, benchmarks and drills, which the archive must not have. -->
+                                <source>src/shared/java</source>
+                            </sources>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
         </plugins>
     </build>
