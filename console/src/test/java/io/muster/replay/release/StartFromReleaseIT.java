@@ -3,6 +3,8 @@ package io.muster.replay.release;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.ClusterSetting;
+import io.muster.master.conversion.DataCopy;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.recovery.InvalidatedSnapshots;
 import io.muster.node.Await;
 import io.muster.operations.find.Records;
@@ -24,6 +26,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,6 +50,7 @@ class StartFromReleaseIT
         "master.lease", "600s", "master.grace", "2h",
         "master.leaderTimeout", "5s", "master.electionTimeout", "2s", "master.canvassTimeout", "20s",
         "master.diskStall", "60s");
+    private static final int LEVEL = ClusterSetting.FEATURE_LEVEL.value();
     private static final List<String> USER_FIELDS = List.of("id", "name", "instance", "seat", "state");
     private static final List<String> INSTANCE_FIELDS = List.of("id", "type", "node", "seatsTaken", "seatsMax");
 
@@ -81,7 +87,7 @@ class StartFromReleaseIT
         {
             assertRows(state.get(3), records, "users", USER_FIELDS);
             assertRows(state.get(6), records, "queues", List.of("id", "name"));
-            assertRows(state.get(9), records, "settings", List.of("id", "value"));
+            assertLimits(state.get(9), records);
         });
     }
 
@@ -96,9 +102,37 @@ class StartFromReleaseIT
         startAndCheck(release, (records) ->
         {
             assertRows(state.get(3), records, "users", List.of("id", "name"));
-            assertRows(state.get(9), records, "settings", List.of("id", "value"));
+            assertLimits(state.get(9), records);
             assertRows(state.get(19), records, "guilds", List.of("id", "name"));
         });
+    }
+
+    /** The moments of the kills follow from the seed, and the result must not depend on them. */
+    @Test
+    void shouldLoseNothingWhenTheConversionIsKilled() throws IOException, InterruptedException
+    {
+        final Release release = new Release("25af58f2", dir);
+        moveDirectories(release);
+        final List<JsonNode> state = release.expected("state-end");
+        SETTINGS.forEach((name, value) -> plan.with(ProcessKind.MASTER, name, value));
+        final Random random = new Random(Long.getLong("seed", 1));
+        final Path copy = plan.data().resolve("master-0/before-upgrade");
+        final Path partial = copy.resolveSibling("before-upgrade.partial");
+
+        for (final Path sign : List.of(partial, copy, copy, copy))
+        {
+            try (LocalCluster cluster = new LocalCluster(plan, true))
+            {
+                final CompletableFuture<?> start = CompletableFuture.runAsync(cluster::start).exceptionally((ex) -> null);
+                Await.until(120, sign::toString, () -> Files.exists(sign) || start.isDone());
+                TimeUnit.MILLISECONDS.sleep(sign == partial ? 0 : random.nextInt(4_000));
+                cluster.nodes().forEach(cluster::kill);
+                start.join();
+            }
+        }
+
+        startAndCheck(release, (records) -> assertRows(state.get(19), records, "guilds", List.of("id", "name")));
+        release.run("replay", "verify", copy.toString());
     }
 
     /** A restore logs all users out and ends all instances. */
@@ -140,12 +174,26 @@ class StartFromReleaseIT
             for (final LocalNode master : cluster.nodes())
             {
                 final Records records = new Records(new Replicas(cluster, List.of(master)));
-                Await.until(60, () -> "settings in the log", () -> !records.all("settings", "").isEmpty());
+                Await.until(60, () -> "the newest level", () -> records.byId("settings", LEVEL)
+                    .filter((row) -> row.path("value").asInt() == FeatureLevel.NEWEST).isPresent());
+                assertTrue(Files.exists(DataCopy.in(plan.data().resolve(master.name())).resolve("archive")));
                 check.accept(records);
             }
             cluster.stopAll();
             release.run(Stream.concat(Stream.of("replay", "verify"),
                 plan.nodes().stream().map((it) -> plan.data().resolve(it.name()).toString())).toArray(String[]::new));
+        }
+    }
+
+    /** The conversion raises the level, and adds the limits that the old level did not have. */
+    private static void assertLimits(final JsonNode expected, final Records records)
+    {
+        assertFalse(expected.isEmpty());
+        for (final JsonNode row : expected)
+        {
+            final long id = row.path("id").asLong();
+            assertEquals(id == LEVEL ? FeatureLevel.NEWEST : row.path("value").asLong(),
+                records.byId("settings", id).orElseThrow().path("value").asLong(), row::toString);
         }
     }
 

@@ -1,17 +1,13 @@
 package io.muster.failover.operate;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.bots.PlayerSimulation;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.upgrade.MusterBuilds;
+import io.muster.master.conversion.DataCopy;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.Await;
 import io.muster.node.BuildVersion;
-import io.muster.node.key.Encryption;
-import io.muster.operations.local.LocalCluster;
-import io.muster.operations.local.LocalNode;
+import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.PortBlock;
-import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -38,8 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("upgrades")
 class UpgradeFromReleaseIT
 {
-    private static final String LEASE = "47s";
-    private static final int MATCHED_PLAYERS = 8;
+    private static final String SOCIAL = "bots --profile social --game arena --players 8 --readers 2 --seconds 10";
 
     private final PortBlock ports = PortBlock.claim();
 
@@ -61,12 +55,13 @@ class UpgradeFromReleaseIT
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { MusterBuilds.LAST_RELEASE, MusterBuilds.EARLIER_RELEASE })
+    @ValueSource(booleans = { false, true })
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // May build the release.
-    void shouldRollFromAReleaseAndFinalizeWhilePlayersPlay(final String commit) throws IOException
+    void shouldRollFromTheLastReleaseAndFinalizeWhilePlayersPlay(final boolean isStrict) throws IOException
     {
-        final Path release = MusterBuilds.released(commit);
-        operator.runWith(release, Operator.upCommand(ports, Operator.PATIENT));
+        final Path release = MusterBuilds.released(MusterBuilds.LAST_RELEASE);
+        operator.runWith(release,
+            Operator.upCommand(ports, Operator.PATIENT) + (isStrict ? " --set master.strict=true" : ""));
         MusterBuilds.installPresent(operator.data().resolve("builds/present"));
         final HeroAccount hero = new HeroAccount(operator);
         hero.earnACoin();
@@ -77,11 +72,6 @@ class UpgradeFromReleaseIT
             operator.run("roll --all --build present" + QUICKLY);
             hero.earnACoin();
             operator.run("backup run --to backups");
-            if (commit.equals("25af58f2"))
-            {
-                // The host agent of that release gives the masters 640 MiB, so this is the step of the upgrade notes.
-                operator.run("settings set master.usersMax 800000");
-            }
             final String end =
                 operator.run("upgrade finalize " + BuildVersion.NAME + " --confirm " + BuildVersion.NAME);
             assertTrue(end.contains("feature level " + FeatureLevel.NEWEST), end);
@@ -89,108 +79,47 @@ class UpgradeFromReleaseIT
 
         hero.earnACoin();
         assertEquals(3, hero.coins());
-        operator.runWith(release, "bots --profile social --game arena --players 8 --readers 2 --seconds 10 --nodes " +
-            String.join(",", operator.cluster().playerEndpoints()));
+        operator.runWith(release, SOCIAL + " --nodes " + String.join(",", operator.cluster().playerEndpoints()));
         operator.cluster().nodes().forEach((node) -> assertEquals(0, operator.restarts(node.name()), node::name));
-
-        encryptAndReplaceTheKey();
-        hero.earnACoin();
-        assertEquals(4, hero.coins());
-    }
-
-    /** Each change of the secrets comes with another step of encryption, which shows that all nodes have read it. */
-    private void encryptAndReplaceTheKey() throws IOException
-    {
-        final LocalCluster nodes = operator.cluster();
-        final String old = Files.readString(nodes.clusterKeyFile());
-        final String fresh = "5a".repeat(32) + "\n";
-        operator.whilePlayersPlay(() ->
-        {
-            KeyFileSteps.take(nodes, old, Encryption.ACCEPT, Encryption.SEND);
-            KeyFileSteps.take(nodes, old + fresh, Encryption.REQUIRE);
-            KeyFileSteps.take(nodes, fresh + old, Encryption.SEND);
-            KeyFileSteps.take(nodes, fresh, Encryption.REQUIRE);
-        });
+        operator.run("settings set master.strict true");
+        operator.expectError(2, ErrorCode.SETTINGS_CONTRADICT.code(), "settings set master.strict false");
     }
 
     @Test
-    @Timeout(value = 15, unit = TimeUnit.MINUTES) // May build the release, and starts two clusters.
-    void shouldRollFrom85d26faToThisBuildWhilePlayersPlay() throws IOException
+    @Timeout(value = 20, unit = TimeUnit.MINUTES) // May build the release.
+    void shouldRefuseARollFromAnEarlierReleaseAndConvertItAfterAFullStop() throws IOException
     {
-        final Path release = MusterBuilds.released("85d26fa");
-        operator.runWith(release, "up --first-port " + ports.port(0));
-        // That release cannot start with patient timeouts, so on a busy machine its masters may reply too late.
-        Await.until(COMMAND_S, () -> "the change of a setting", () -> MusterProcess
-            .start(operator.folder(), List.of(release.toString(), "settings", "set", "master.lease", LEASE))
-            .awaitEnd(COMMAND_S).exitStatus() == 0);
+        final Path release = MusterBuilds.released(MusterBuilds.EARLIER_RELEASE);
+        operator.runWith(release, Operator.upCommand(ports, Operator.PATIENT));
         MusterBuilds.installPresent(operator.data().resolve("builds/present"));
-        final LocalCluster cluster = operator.cluster();
-        assertEquals(List.of(), ofThisBuild(cluster));
+        operator.runWith(release, SOCIAL);
+        operator.runWith(release, "leaderboard put cup --rewards 1:cups=1");
 
-        operator.whilePlayersPlay(() -> operator.whilePlayersPlay(MATCHED_PLAYERS, PlayerSimulation.KNOWN_GAMES, () ->
+        for (final String node : List.of(operator.follower().name(), "game-1", "world-1"))
         {
-            // The new masters restore a snapshot of the release, and apply its log after it.
-            operator.runWith(release, "snapshot");
-            operator.run("roll --all --build present" + QUICKLY);
-        }));
+            operator.runWith(release, "stop " + node + " --now --yes");
+            MusterProcess.start(operator.folder(), List.of(release.toString(), "start", node, "--build", "present"))
+                .awaitEnd(COMMAND_S);
+            Await.until(COMMAND_S, () -> logOf(node), () -> logOf(node).contains(ErrorCode.CLUSTER_TOO_OLD.code()));
+            operator.runWith(release, "restart " + node + " --now --yes --build default");
+        }
+        operator.runWith(release, "down");
+        operator.up(ports);
 
-        operator.awaitReady();
-        Await.until(COMMAND_S, () -> "this build on all nodes", () -> ofThisBuild(cluster).equals(cluster.nodes()));
-        // A replica whose digest differs from that of the others would stop, and its host would count a restart.
-        cluster.nodes().forEach((node) -> assertEquals(0, operator.restarts(node.name()), node::name));
-        cluster.nodes(ProcessKind.MASTER).forEach((master) -> assertEquals(LEASE, leaseOf(cluster, master)));
-
-        final List<String> masters =
-            cluster.nodes(ProcessKind.MASTER).stream().map((master) -> "data/" + master.name()).toList();
-        operator.run("down");
-        operator.run("replay verify " + String.join(" ", masters));
-        gainWorldNodesAndFinalize();
-        operator.run("down");
-        operator.run("replay verify " + String.join(" ", masters));
-    }
-
-    /** A roll adds no nodes, so the world nodes come with the next start. They wait, and are in nobody's way. */
-    private void gainWorldNodesAndFinalize()
-    {
-        final String up = operator.up(ports);
-        assertTrue(up.contains("Waiting for a higher feature level: world-1, world-2."), up);
-        final String status = operator.run("status");
-        assertEquals(ProcessKind.WORLD.count(),
-            status.lines().filter((it) -> it.contains(" waiting ")).count(), status);
-        operator.run("roll world" + QUICKLY);
-        operator.whilePlayersPlay(() ->
-        {
-            final String next = operator.run("upgrade status");
-            assertTrue(next.contains("feature level 4. All processes support " + FeatureLevel.NEWEST), next);
-            operator.run("backup run --to backups");
-            new SocialVisitor(operator).expectRefusals();
-            operator.run("upgrade finalize " + BuildVersion.NAME + " --confirm " + BuildVersion.NAME);
-            operator.awaitReady();
-        });
-
+        assertTrue(operator.run("upgrade status").contains("feature level " + FeatureLevel.NEWEST));
+        assertTrue(operator.run("leaderboard list").contains("cup"));
+        assertTrue(Files.exists(DataCopy.in(operator.data().resolve("master-0")).resolve("cluster/recording.log")));
         final HeroAccount hero = new HeroAccount(operator);
         hero.earnACoin();
         assertEquals(1, hero.coins());
-        final String social = operator.run("bots --profile social --game arena --players 8 --readers 2 --seconds 10");
-        assertTrue(social.contains("Guilds: 1. Parties: 2, "), social);
         operator.cluster().nodes().forEach((node) -> assertEquals(0, operator.restarts(node.name()), node::name));
+        operator.run("down");
+        operator.run("replay verify data/master-0 data/master-1 data/master-2");
     }
 
-    private static String leaseOf(final LocalCluster cluster, final LocalNode master)
+    private String logOf(final String name)
     {
-        final List<JsonNode> settings = new ArrayList<>();
-        Await.until(COMMAND_S, () -> "the settings of " + master, () ->
-        {
-            cluster.page(master, "/settings").ifPresent((page) -> page.forEach(settings::add));
-            return !settings.isEmpty();
-        });
-        return settings.stream().filter((setting) -> setting.path("name").asText().equals("master.lease"))
-            .findFirst().orElseThrow().path("value").asText();
-    }
-
-    /** The builds may have the same version, but the release does not serve this page. */
-    private static List<LocalNode> ofThisBuild(final LocalCluster cluster)
-    {
-        return cluster.nodes().stream().filter((node) -> cluster.probe(node, "/health")).toList();
+        return operator.cluster().nodes().stream().filter((it) -> it.name().equals(name)).findFirst().orElseThrow()
+            .logText();
     }
 }

@@ -10,10 +10,12 @@ import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildAdmission;
 import io.muster.codecs.LeaderboardView;
 import io.muster.codecs.RefusalCode;
+import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.upgrade.MusterBuilds;
 import io.muster.node.Await;
+import io.muster.node.version.ZipFiles;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.PortBlock;
@@ -23,17 +25,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -59,15 +61,14 @@ class WayBackIT
     private TestCluster players;
 
     @BeforeEach
-    void createOperator(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder)
+    void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder) throws IOException
     {
         operator = new Operator(folder);
-    }
-
-    private void start(final String commit) throws IOException
-    {
-        release = MusterBuilds.released(commit);
-        Files.copy(GAMES.resolve(commit).resolve("roll.jar"), operator.folder().resolve("roll.jar"));
+        release = MusterBuilds.released(MusterBuilds.LAST_RELEASE);
+        Files.copy(GAMES.resolve(MusterBuilds.LAST_RELEASE).resolve("roll.jar"), folder.resolve("roll.jar"));
+        final Map<String, byte[]> hall = new TreeMap<>();
+        SampleCopies.addTo(hall, List.of("HeroHall$Type"));
+        ZipFiles.write(folder.resolve("hall.jar"), hall);
         operator.runWith(release, up());
         MusterBuilds.installPresent(operator.data().resolve("builds/present"));
         players = new TestCluster(operator.cluster());
@@ -76,7 +77,7 @@ class WayBackIT
     private String up()
     {
         return Operator.upCommand(ports, Operator.PATIENT) + " --set game.standbyTimeout=30s --games roll.jar" +
-            " --set master.createInterval=0s";
+            " --games hall.jar --set master.createInterval=0s";
     }
 
     @AfterEach
@@ -90,11 +91,9 @@ class WayBackIT
     }
 
     /** Each instance is started by this build. The hall has a standby and an account, the other game rolls dice. */
-    @ParameterizedTest
-    @ValueSource(strings = { MusterBuilds.LAST_RELEASE, MusterBuilds.EARLIER_RELEASE })
-    void shouldStreamInstancesBetweenTheBuildsInBothDirections(final String commit) throws IOException
+    @Test
+    void shouldStreamInstancesBetweenTheBuildsInBothDirections()
     {
-        start(commit);
         stopNow("game-1");
         restart("present", "game-2", "session-1", "world-1");
         final TestPlayer ada = enterHall();
@@ -124,11 +123,9 @@ class WayBackIT
             () -> operator.execute(replay).exitStatus() == 0);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = { MusterBuilds.LAST_RELEASE, MusterBuilds.EARLIER_RELEASE })
-    void shouldContinueTheDatabasesAndTheSpoolOfThisBuild(final String commit) throws IOException
+    @Test
+    void shouldContinueTheDatabasesAndTheSpoolOfThisBuild()
     {
-        start(commit);
         stopNow("game-2", "world-2");
         restart("present", "game-1", "world-1");
         final TestPlayer ada = enterHall();
@@ -144,11 +141,9 @@ class WayBackIT
         assertDatabases(2);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = { MusterBuilds.LAST_RELEASE, MusterBuilds.EARLIER_RELEASE })
-    void shouldStartTheReleaseAfterThisBuildHasRunEverywhere(final String commit) throws IOException
+    @Test
+    void shouldStartTheReleaseAfterThisBuildHasRunEverywhere()
     {
-        start(commit);
         operator.run("down");
         operator.run(up());
         final TestPlayer ada = enterHall();

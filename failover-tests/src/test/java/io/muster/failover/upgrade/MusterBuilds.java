@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -19,11 +18,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 public final class MusterBuilds
 {
     /** The release whose processes work together with those of this build. */
-    public static final String LAST_RELEASE = "93ca4c75";
-    /** The release before it. A cluster that was never finalized still has its feature level. */
-    public static final String EARLIER_RELEASE = "25af58f2";
-    /** The feature levels of both releases. */
-    public static final Map<String, Integer> LEVELS = Map.of(LAST_RELEASE, 6, EARLIER_RELEASE, 5);
+    public static final String LAST_RELEASE = "92ab0af9";
+    /** The release before it, whose running cluster this build refuses. */
+    public static final String EARLIER_RELEASE = "93ca4c75";
 
     private static final int BUILD_S = 600;
 

@@ -5,15 +5,15 @@ import io.muster.failover.MusterProcess;
 import io.muster.failover.simulation.Simulation;
 import io.muster.failover.simulation.SimulationFocus;
 import io.muster.master.engine.Engine;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.operations.local.JvmCommandLine;
 import io.muster.replay.build.BuildLoader;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.File;
 import java.io.IOException;
@@ -22,24 +22,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Below its own feature level, this build's engine has the digests and the snapshots of the releases. */
+/** Below its own feature level, this build's engine has the digests and the snapshots of the last release. */
 @Tag("upgrades")
 @Timeout(value = 25, unit = TimeUnit.MINUTES) // May build the release.
 class ReleasedSimulationIT
 {
     private static final int SIMULATION_S = 900;
 
-    @ParameterizedTest
-    @ValueSource(strings = { MusterBuilds.LAST_RELEASE, MusterBuilds.EARLIER_RELEASE })
-    void shouldAgreeWithTheReleaseInTheReleasesSimulation(final String commit, @TempDir final Path folder)
-        throws IOException
+    @Test
+    void shouldAgreeWithTheReleaseInTheReleasesSimulation(@TempDir final Path folder) throws IOException
     {
-        final Path release = MusterBuilds.released(commit).getParent();
+        final Path release = MusterBuilds.released(MusterBuilds.LAST_RELEASE).getParent();
         final List<String> command = new ArrayList<>(
             JvmCommandLine.command(ReleasedSimulation.class, JvmCommandLine.QUICK_START));
         final int classPath = command.indexOf("-cp") + 1;
@@ -51,34 +48,25 @@ class ReleasedSimulationIT
         final MusterProcess run = MusterProcess.start(folder, command).awaitEnd(SIMULATION_S);
 
         assertEquals(0, run.exitStatus(), run::text);
-        final int level = MusterBuilds.LEVELS.get(commit);
-        assertTrue(run.out().matches("(?s)schema " + level + ", .* \\d{3,} equal.*"), run::text);
+        assertTrue(run.out().matches("(?s)schema " + FeatureLevel.FLOOR + ", .* \\d{3,} equal.*"), run::text);
     }
 
     /** Nodes and players of this build write their version and their new fields into the log of a released master. */
     @ParameterizedTest
-    @MethodSource("releasesAndFocuses")
-    void shouldAgreeWithTheReleaseOnTheMessagesOfThisBuild(final String commit, final SimulationFocus focus)
-        throws IOException
+    @EnumSource(SimulationFocus.class)
+    void shouldAgreeWithTheReleaseOnTheMessagesOfThisBuild(final SimulationFocus focus) throws IOException
     {
-        final Path release = MusterBuilds.released(commit).getParent();
+        final Path release = MusterBuilds.released(MusterBuilds.LAST_RELEASE).getParent();
         try (BuildLoader build = BuildLoader.of(
             release + "/master/target/classes" + File.pathSeparator + release + "/codecs/target/classes"))
         {
             final NextReleaseAgrees check = new NextReleaseAgrees(build);
             for (long seed = 1; seed <= ReleasedSimulation.SEEDS; seed++)
             {
-                Simulation.of(focus, seed, ReleasedSimulation.STEPS, check)
-                    .atLevel(MusterBuilds.LEVELS.get(commit)).run();
+                Simulation.of(focus, seed, ReleasedSimulation.STEPS, check).atLevel(FeatureLevel.FLOOR).run();
             }
             assertTrue(check.entries() > 100, check.entries() + " entries");
         }
-    }
-
-    static Stream<Arguments> releasesAndFocuses()
-    {
-        return Stream.of(MusterBuilds.LAST_RELEASE, MusterBuilds.EARLIER_RELEASE)
-            .flatMap((commit) -> Stream.of(SimulationFocus.values()).map((focus) -> Arguments.of(commit, focus)));
     }
 
     private static Path locationOf(final Class<?> type)
