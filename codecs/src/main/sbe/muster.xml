@@ -175,12 +175,12 @@
             <validValue name="GAME_NODE_LOST" description="The game node of the instance is down">3</validValue>
             <validValue name="REMOVED_BY_GAME" description="The game removed the player">4</validValue>
             <validValue name="USER_GONE" description="The player logged out, or was disconnected for longer than the grace time">5</validValue>
-            <validValue name="GAME_FAILED" description="The game threw an exception, or did not return. Clients before version 5 get INSTANCE_ENDED">6</validValue>
-            <validValue name="CLOSED_BY_OPERATOR" description="An operator closed the instance. Clients before version 5 get INSTANCE_ENDED">7</validValue>
-            <validValue name="NODE_DRAINED" description="The game node had to stop before the game was over. Clients before version 5 get INSTANCE_ENDED">8</validValue>
-            <validValue name="OUTPUTS_OVERRUN" description="The player did not acknowledge its outputs before their buffer was full. Clients before version 5 get REMOVED_BY_GAME">9</validValue>
+            <validValue name="GAME_FAILED" description="The game threw an exception, or did not return">6</validValue>
+            <validValue name="CLOSED_BY_OPERATOR" description="An operator closed the instance">7</validValue>
+            <validValue name="NODE_DRAINED" description="The game node had to stop before the game was over">8</validValue>
+            <validValue name="OUTPUTS_OVERRUN" description="The player did not acknowledge its outputs before their buffer was full">9</validValue>
             <validValue name="ABANDONED" description="The last player has left the instance that the user was spectating">10</validValue>
-            <validValue name="TRANSFERRED" description="The player is on its way to another instance. SeatGranted follows: there, or for this seat again. Clients before version 5 get REMOVED_BY_GAME">11</validValue>
+            <validValue name="TRANSFERRED" description="The player is on its way to another instance. SeatGranted follows: there, or for this seat again">11</validValue>
         </enum>
         <enum name="ArrivalKind" encodingType="uint8" description="The way by which a player comes to a seat">
             <validValue name="JOINED" description="The join data is from the player">0</validValue>
@@ -244,7 +244,7 @@
             <validValue name="MUTES_MAX" sinceVersion="5" description="master.mutesMax">19</validValue>
             <validValue name="RECLAIM_MS" sinceVersion="5" description="master.reclaim, in milliseconds">20</validValue>
             <validValue name="STANDBYS_MAX" sinceVersion="5" description="Instances that have a standby or a move">21</validValue>
-            <validValue name="STRICT" sinceVersion="6" description="master.strict: 1 for on, 0 for off">22</validValue>
+            <validValue name="STRICT" sinceVersion="6" description="Below feature level 8: 1 if the safe rules of the master hold">22</validValue>
             <validValue name="FEED_MAX" sinceVersion="6" description="master.feedMax">23</validValue>
         </enum>
         <enum name="OperationKind" encodingType="uint8" description="A change of the cluster that an operator requests">
@@ -1422,11 +1422,11 @@
     <sbe:message name="NodeRegistered" id="71" semanticType="master>node" description="The node is registered; NodeUp events for the other nodes follow">
         <field name="leaseMs" id="1" type="int64" description="The node is declared down if it sends nothing for this time"/>
         <field name="featureLevel" id="2" type="uint16" sinceVersion="6" description="The level in force"/>
-        <field name="isStrict" id="3" type="BooleanType" sinceVersion="6" description="master.strict"/>
+        <field name="isStrict" id="3" type="BooleanType" sinceVersion="6" description="Only nodes of release 0.5 read it"/>
     </sbe:message>
-    <sbe:message name="RulesChanged" id="800" semanticType="master>node" sinceVersion="6" description="The feature level has risen, or master.strict has changed. Sent before any event that follows from the change">
+    <sbe:message name="RulesChanged" id="800" semanticType="master>node" sinceVersion="6" description="The feature level or isStrict has changed. Sent before any event that follows from the change">
         <field name="featureLevel" id="1" type="uint16" description="The level in force"/>
-        <field name="isStrict" id="2" type="BooleanType" description="master.strict"/>
+        <field name="isStrict" id="2" type="BooleanType" description="Only nodes of release 0.5 read it"/>
     </sbe:message>
     <sbe:message name="CommandsApplied" id="72" semanticType="master>node" description="Acknowledges commands that produced no other event">
         <field name="commandSeq" id="1" type="int64"/>
@@ -1618,7 +1618,7 @@
         <field name="ackedStateSeq" id="4" type="int64" sinceVersion="2"/>
         <field name="eventSeq" id="5" type="int64" sinceVersion="2" description="As in SeatInput"/>
         <field name="attachment" id="6" type="int32" sinceVersion="5" description="As in SeatInput"/>
-        <field name="ackedTick" id="7" type="int32" sinceVersion="6" description="As in OutputAck; 0 below feature level 6, since a standby may not know this field"/>
+        <field name="ackedTick" id="7" type="int32" sinceVersion="6" description="As in OutputAck"/>
     </sbe:message>
     <sbe:message name="SeatAttached" id="110" semanticType="game>session" description="The game node accepts inputs of this player. Also sent when an input arrives out of order">
         <field name="instanceId" id="1" type="int64"/>
@@ -1657,7 +1657,7 @@
         <field name="eventSeq" id="9" type="int64" sinceVersion="4" description="As in SeatAttached"/>
         <data name="payload" id="8" type="outputBytes"/>
     </sbe:message>
-    <sbe:message name="TickOutputs" id="114" semanticType="game>session" sinceVersion="5" description="The outputs and states of one instance for the players of one session node. A payload that several players get is contained once. Sent only for a seat whose AttachSeat had version 5 or later">
+    <sbe:message name="TickOutputs" id="114" semanticType="game>session" sinceVersion="5" description="The outputs and states of one instance for the players of one session node. A payload that several players get is contained once">
         <field name="instanceId" id="1" type="int64"/>
         <group name="deliveries" id="2" dimensionType="groupSizeEncoding" description="Each stands for one SeatOutput or SeatState">
             <field name="userId" id="3" type="int64"/>
@@ -2528,7 +2528,7 @@
             <field name="board" id="3" type="Keyword" description="The leaderboard of the sample; 0 if it has none, or if an own game declares the same name"/>
         </group>
     </sbe:message>
-    <sbe:message name="SamplesListed" id="841" semanticType="master>game,match" sinceVersion="6" description="The sample games of the cluster. They are off while hasOwnGames and master.strict are both true">
+    <sbe:message name="SamplesListed" id="841" semanticType="master>game,match" sinceVersion="6" description="The sample games of the cluster. They are off while hasOwnGames is true">
         <field name="hasOwnGames" id="1" type="BooleanType" description="TRUE if any game node has ever had a game that is no sample"/>
         <group name="samples" id="2" dimensionType="groupSizeEncoding">
             <field name="gameType" id="3" type="GameType"/>
@@ -3333,7 +3333,7 @@
         <field name="attempt" id="2" type="uint8"/>
         <data name="name" id="3" type="givenNameString"/>
     </sbe:message>
-    <sbe:message name="EndToken" id="826" semanticType="player>world" sinceVersion="6" description="Makes one token of the account invalid if master.strict is on. A client sends it just before Logout, if Welcome had a loginId">
+    <sbe:message name="EndToken" id="826" semanticType="player>world" sinceVersion="6" description="Makes one token of the account invalid. A client sends it just before Logout, if Welcome had a loginId">
         <?client retry="none" reply="AccountDescribed"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
@@ -3417,7 +3417,7 @@
         </group>
     </sbe:message>
 
-    <sbe:message name="DefineAsset" id="860" semanticType="game,world>master" sinceVersion="6" description="Sets if players may move an asset under master.strict. A declaration of a game does not change a defined asset">
+    <sbe:message name="DefineAsset" id="860" semanticType="game,world>master" sinceVersion="6" description="Sets if players may move an asset through a guild. A declaration of a game does not change a defined asset">
         <field name="commandId" id="1" type="int64" description="Of an operator, whose reply is AssetDefined; 0 for a declaration"/>
         <field name="isTradable" id="2" type="BooleanType"/>
         <data name="asset" id="3" type="keyString"/>
@@ -4052,7 +4052,7 @@
         <field name="permissions" id="8" type="uint16" description="Of a rank that is defined"/>
         <field name="action" id="9" type="GuildAction"/>
         <field name="rank" id="10" type="uint8" description="The rank that is defined or removed, or the new rank of the account"/>
-        <field name="isStrict" id="60" type="BooleanType" sinceVersion="6" description="TRUE for a deposit or the end of a guild under master.strict"/>
+        <field name="isStrict" id="60" type="BooleanType" sinceVersion="6" description="For world nodes: TRUE for a deposit or the end of a guild, unless an old log has the entry without the safe rules"/>
         <field name="isSeated" id="61" type="BooleanType" sinceVersion="6" description="TRUE for such a deposit of a player that has a seat"/>
         <data name="text" id="11" type="guildString"/>
     </sbe:message>

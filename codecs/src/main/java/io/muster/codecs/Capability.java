@@ -7,7 +7,7 @@ package io.muster.codecs;
  */
 public enum Capability
 {
-    /** The setting {@code master.strict}, which nodes receive with the level, and the switch of the sample games. */
+    /** The switch of the safe rules, which nodes receive with the level, and that of the sample games. */
     STRICT_RULES(6),
     /** Random numbers of games, and codes of rooms, that players cannot predict. */
     SECRET_RANDOM(6),

@@ -52,7 +52,7 @@ public interface PlayerAccount
     CompletableFuture<AccountDescription> describe();
 
     /**
-     * Shows a credential of the account again. A strict cluster refuses {@link #link}, {@link #unlink}, {@link #rename}
+     * Shows a credential of the account again. The cluster refuses {@link #link}, {@link #unlink}, {@link #rename}
      * and {@link #delete} with CREDENTIAL_REQUIRED, unless this connection has shown one in the last five minutes.
      */
     default CompletableFuture<Void> confirm(final Credential credential)

@@ -26,7 +26,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Players that move assets through their guilds while they sit in games, in a cluster that may become strict.
+ * Players that move assets through their guilds while they sit in games, in a cluster that is strict or
+ * may become so.
  * <p>
  * AssetsConserved: no transfer changes the sum of an asset ({@link GuildFeature}), no game counts an asset that has
  * left ({@link TradingGame}), and under the strict rules no bound asset reaches a guild.
@@ -122,7 +123,7 @@ public final class AssetFeature implements SimulatedFeature
 
     boolean isStrict()
     {
-        return world.checker().model().engine().settings().inForce().isStrict();
+        return world.checker().model().engine().settings().isStrict();
     }
 
     /** Gives an account its assets, once. No world node reports that. */
