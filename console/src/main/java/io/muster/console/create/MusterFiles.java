@@ -61,7 +61,7 @@ final class MusterFiles
     /** True if a project has the game API of any version. */
     static boolean areIn(final Path root)
     {
-        return Files.exists(root.resolve("lib/" + REPOSITORY)) || Files.exists(root.resolve("lib/" + API + ".jar"));
+        return Files.exists(root.resolve("lib/" + REPOSITORY));
     }
 
     void writeSdk(final Path root) throws IOException
@@ -87,15 +87,12 @@ final class MusterFiles
         return "muster-client-" + version + ".tgz";
     }
 
-    /** Adds the files of the wrapper that the project lacks. */
+    /** Adds the wrapper of Maven. */
     void writeWrapper(final Path root) throws IOException
     {
         for (final String file : List.of(WRAPPER, "mvnw", "mvnw.cmd"))
         {
-            if (!Files.exists(root.resolve(file)))
-            {
-                write(root.resolve(file), Files.readAllBytes(home.resolve(file)));
-            }
+            write(root.resolve(file), Files.readAllBytes(home.resolve(file)));
         }
         root.resolve("mvnw").toFile().setExecutable(true);
     }
@@ -110,7 +107,7 @@ final class MusterFiles
             {
                 final String name = file.getFileName().toString();
                 if (file.getParent().endsWith(API) ? !name.equals(version) : !name.equals(sdkName()) &&
-                    name.matches("muster-client-\\d.*\\.tgz|" + API + "(-sources|-javadoc)?\\.jar"))
+                    name.matches("muster-client-\\d.*\\.tgz"))
                 {
                     FileTrees.delete(file);
                 }

@@ -38,7 +38,6 @@ public final class UpdateCommand implements MusterCommand
             final List<String> changed = update.run();
             out.println(root + " has Muster " + muster.version +
                 (changed.isEmpty() ? " already." : " now. Changed: lib, " + String.join(", ", changed) + "."));
-            update.notes.forEach((note) -> out.println("Left to do: " + note + "."));
             return 0;
         }
         catch (final IOException ex)

@@ -2,6 +2,7 @@ package io.muster.console.create;
 
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,13 +17,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The project has the build files that {@code muster new} of 0.4 has written. */
+/** The project has the build files that {@code muster new} of 0.5 has written. */
 class ProjectUpdateTest
 {
+    private static final String RELEASED = "0.5.0-dev14dfc327";
+
     @TempDir
     private Path folder;
     private Path root;
@@ -33,8 +34,9 @@ class ProjectUpdateTest
     {
         muster = new MusterFiles(MusterFiles.homeOfThisProcess());
         root = folder.resolve("old");
-        DurableFiles.copy(muster.home.resolve("console/src/test/resources/releases/93ca4c75/project"), root);
-        for (final String file : List.of("muster-client/index.ts", "muster-game-api.jar", "muster-client-own.tgz"))
+        DurableFiles.copy(muster.home.resolve("console/src/test/resources/releases/92ab0af9/project"), root);
+        for (final String file : List.of("io/muster/muster-game-api/" + RELEASED + "/api.jar",
+            "muster-client-" + RELEASED + ".tgz", "muster-client-own.tgz"))
         {
             MusterFiles.write(root.resolve("lib").resolve(file), new byte[1]);
         }
@@ -42,23 +44,16 @@ class ProjectUpdateTest
 
     @ParameterizedTest
     @ValueSource(strings = { "\n", "\r\n" })
-    void shouldGiveAReleasedProjectTheFilesOfANewOne(final String lineEnd) throws IOException
+    void shouldChangeOnlyTheVersionsOfAReleasedProject(final String lineEnd) throws IOException
     {
-        for (final String file : List.of("pom.xml", "web/package.json", "web/tsconfig.json"))
-        {
-            edit(file, (text) -> text.replace("\n", lineEnd));
-        }
-        final ProjectUpdate update = new ProjectUpdate(root, muster);
+        edit("pom.xml", (text) -> text.replace("\n", lineEnd));
+        final String before = read("pom.xml") + read("web/package.json");
 
-        update.run();
+        assertEquals(List.of("pom.xml", "web/package.json"), new ProjectUpdate(root, muster).run());
 
-        assertEquals(List.of("delete lib/muster-client"), update.notes.stream().map((it) -> it.split(",")[0]).toList());
-        assertEquals(List.of("io", "muster-client", muster.sdkName(), "muster-client-own.tgz"), namesIn("lib"));
-        assertTrue(read("pom.xml").contains("<muster.version>" + muster.version + "<"));
-        assertFalse(read("pom.xml").contains("systemPath") || read("pom.xml").replace(lineEnd, "").contains("\n"));
-        assertTrue(read("web/package.json").contains(muster.sdkName()));
-        assertFalse(read("web/package.json").contains("exec") || read("web/tsconfig.json").contains("paths"));
-        assertTrue(Files.exists(root.resolve("mvnw.cmd")) && Files.exists(root.resolve("web/build.mjs")));
+        assertEquals(before.replace(RELEASED, muster.version), read("pom.xml") + read("web/package.json"));
+        assertEquals(List.of("io", muster.sdkName(), "muster-client-own.tgz"), namesIn("lib"));
+        assertEquals(List.of(muster.version), namesIn("lib/io/muster/muster-game-api"));
         assertEquals(List.of(), new ProjectUpdate(root, muster).run());
     }
 
@@ -68,10 +63,10 @@ class ProjectUpdateTest
         root = folder.resolve("my-game");
         new GameProject(root, "my-game").writeKotlin();
         final String build = read("build.gradle.kts");
-        edit("build.gradle.kts", (text) -> text.replace(muster.version, "0.4.9"));
-        edit("web/package.json", (text) -> text.replace(muster.version, "0.4.9"));
-        Files.move(root.resolve("lib/" + muster.sdkName()), root.resolve("lib/muster-client-0.4.9.tgz"));
-        Files.createDirectory(root.resolve("lib/io/muster/muster-game-api/0.4.9"));
+        edit("build.gradle.kts", (text) -> text.replace(muster.version, "0.5.9"));
+        edit("web/package.json", (text) -> text.replace(muster.version, "0.5.9"));
+        Files.move(root.resolve("lib/" + muster.sdkName()), root.resolve("lib/muster-client-0.5.9.tgz"));
+        Files.createDirectory(root.resolve("lib/io/muster/muster-game-api/0.5.9"));
 
         assertEquals(List.of("build.gradle.kts", "web/package.json"), new ProjectUpdate(root, muster).run());
 
@@ -81,21 +76,11 @@ class ProjectUpdateTest
     }
 
     @Test
-    void shouldKeepAndNameWhatTheAuthorHasChanged() throws IOException
+    void shouldChangeNothingInAProjectWithAnOlderLayout() throws IOException
     {
-        final String profile = "<profiles><profile><repositories></repositories></profile></profiles>";
-        edit("pom.xml", (text) ->
-            text.replace("<properties>", profile + "<properties><muster.version>1</muster.version>"));
-        edit("web/package.json", (text) -> text.replace("--minify", "--minify --loader:.png=file"));
-        edit("web/tsconfig.json", (text) -> text.replace("\"paths\": {", "\"paths\": { \"art\": [\"art.ts\"],"));
-        final ProjectUpdate update = new ProjectUpdate(root, muster);
+        Files.createFile(root.resolve("lib/muster-game-api.jar"));
 
-        update.run();
-
-        assertEquals(2, update.notes.size(), update.notes::toString);
-        assertTrue(read("pom.xml").contains(profile + "<properties><muster.version>" + muster.version));
-        assertTrue(read("web/package.json").contains("--loader:.png=file"));
-        assertTrue(Files.exists(root.resolve("lib/muster-client/index.ts")));
+        assertRefused(ErrorCode.PROJECT_TOO_OLD);
     }
 
     @Test
@@ -103,9 +88,16 @@ class ProjectUpdateTest
     {
         edit("pom.xml", (text) -> "<project/>");
 
-        assertThrows(CodedException.class, () -> new ProjectUpdate(root, muster).run());
+        assertRefused(ErrorCode.OPTION_INVALID);
+    }
 
-        assertEquals(List.of("muster-client", "muster-client-own.tgz", "muster-game-api.jar"), namesIn("lib"));
+    private void assertRefused(final ErrorCode expected) throws IOException
+    {
+        final String before = read("pom.xml") + read("web/package.json") + namesIn("lib");
+
+        assertEquals(expected, assertThrows(CodedException.class, new ProjectUpdate(root, muster)::run).error());
+
+        assertEquals(before, read("pom.xml") + read("web/package.json") + namesIn("lib"));
     }
 
     private List<String> namesIn(final String path) throws IOException

@@ -4,29 +4,31 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
     <modelVersion>4.0.0</modelVersion>
 
-    <groupId>games.old</groupId>
-    <artifactId>old</artifactId>
+    <groupId>games.mygame</groupId>
+    <artifactId>my-game</artifactId>
     <version>1.0-SNAPSHOT</version>
 
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <muster.lib>${project.basedir}/lib</muster.lib>
+        <!-- `muster update` changes this version, and the files in lib. -->
+        <muster.version>0.5.0-dev14dfc327</muster.version>
     </properties>
+
+    <repositories>
+        <repository>
+            <id>muster</id>
+            <url>file://${project.basedir}/lib</url>
+            <releases><checksumPolicy>ignore</checksumPolicy></releases>
+        </repository>
+    </repositories>
 
     <dependencies>
         <dependency>
             <groupId>io.muster</groupId>
             <artifactId>muster-game-api</artifactId>
-            <version>0.4.0-SNAPSHOT</version>
-            <!-- The game node provides this library and the next. Those without a scope are bundled into the jar. -->
-            <scope>system</scope>
-            <systemPath>${muster.lib}/muster-game-api.jar</systemPath>
-        </dependency>
-        <dependency>
-            <groupId>org.agrona</groupId>
-            <artifactId>agrona</artifactId>
-            <version>2.4.1</version>
+            <version>${muster.version}</version>
+            <!-- The game node provides this library, with Agrona. Those without a scope are bundled into the jar. -->
             <scope>provided</scope>
         </dependency>
         <dependency>
@@ -38,7 +40,7 @@
     </dependencies>
 
     <build>
-        <!-- A running cluster watches old.jar, so only the complete bundle gets that name. -->
+        <!-- A running cluster watches my-game.jar, so only the complete bundle gets that name. -->
         <finalName>without-libraries</finalName>
         <resources>
             <resource>
@@ -84,9 +86,15 @@
                         </goals>
                         <configuration>
                             <createDependencyReducedPom>false</createDependencyReducedPom>
-                            <outputFile>${project.build.directory}/old.jar</outputFile>
+                            <outputFile>${project.build.directory}/my-game.jar</outputFile>
                             <transformers>
                                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                                    <manifestEntries>
+                                        <!-- Without it, a library ignores its classes for newer versions of Java. -->
+                                        <Multi-Release>true</Multi-Release>
+                                    </manifestEntries>
+                                </transformer>
                             </transformers>
                             <filters>
                                 <filter>
