@@ -135,7 +135,7 @@ final class ServerDirectory implements AutoCloseable
             DurableFiles.createDirectories(defaultsFile(plan).getParent());
             DurableFiles.write(defaultsFile(plan), ownDefaults.entrySet().stream()
                 .map((it) -> it.getKey() + " = " + it.getValue() + "\n")
-                .collect(Collectors.joining("", "# Defaults of this server. Each settings file overrides them.\n", "")));
+                .collect(Collectors.joining("", "# Defaults of this server, below all settings files.\n", "")));
         }
         if (lock == null)
         {
