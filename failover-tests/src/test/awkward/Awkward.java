@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A game and a service whose names GDScript, Godot or the add-on have too. */
-@Rules(name = "awkward", seatsMax = 2, format = 2)
+@Rules(name = "awkward", seatsMax = 2)
 public final class Awkward extends TypedGame<Awkward.Node>
 {
     enum Color

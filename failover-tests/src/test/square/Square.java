@@ -1,14 +1,12 @@
 package games.square;
 
 import io.muster.game.Destination;
-import io.muster.game.Edition;
 import io.muster.game.typed.Rules;
 import io.muster.game.typed.TypedGame;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The town of the scenarios of the SDKs. It has the edition, so its players may wait for a match or a room. */
-@Edition(1)
+/** The town of the scenarios of the SDKs. Its players may wait for a match or a room. */
 @Rules(name = "square", seatsMax = 4)
 public final class Square extends TypedGame<Square.Place>
 {

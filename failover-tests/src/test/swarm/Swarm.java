@@ -8,7 +8,7 @@ import io.muster.game.typed.TypedEvent;
 import io.muster.game.typed.TypedGame;
 
 /** A game whose whole state, of about 250 KB, changes at each tick. That is more than one flush sends. */
-@Rules(name = "swarm", seatsMax = 2, spectatorsMax = 1, ticksPerSecond = 4, format = 2)
+@Rules(name = "swarm", seatsMax = 2, spectatorsMax = 1, ticksPerSecond = 4)
 public final class Swarm extends TypedGame<Swarm.Sky>
 {
     private static final int BEES = 10_000;

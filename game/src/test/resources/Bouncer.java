@@ -4,7 +4,7 @@ import io.muster.game.typed.TypedEvent;
 import io.muster.game.typed.TypedGame;
 
 /** A game that releases a seat in an input, and looks at that seat in the same tick. */
-@Rules(name = "bouncer", seatsMax = 2, spectatorsMax = 2, format = 1)
+@Rules(name = "bouncer", seatsMax = 2, spectatorsMax = 2)
 final class Bouncer extends TypedGame<Bouncer.Door>
 {
     static final class Door

@@ -57,9 +57,9 @@ final class BannedTexts
         ban(STORES, "\\bFiles\\s*(\\.|::)\\s*(write|writeString|move|copy|newOutputStream|newBufferedWriter)\\b|" +
             "\\b(FileOutputStream|FileWriter|renameTo)\\b|\\bwriteValue\\([^;]*\\btoFile\\(",
             "DurableFiles, so that the file survives a power cut").with("File", "renameTo"),
-        // Editions opens only the resources of a class loader. The library of AcmeTransport prescribes its client.
+        // JarIndex opens only the resources of a class loader. The library of AcmeTransport prescribes its client.
         // StandInServer is a program of its own, and has only the JDK.
-        ban("(?!.*/(AcmeTransport|HttpCaller|Editions|StandInServer)\\.java)" + MAIN,
+        ban("(?!.*/(AcmeTransport|HttpCaller|JarIndex|StandInServer)\\.java)" + MAIN,
             "\\bopenConnection\\(|\\bjava\\.net\\.http\\b",
             "HttpCaller, the one HTTP client").with("openConnection", "java.net.http"),
         ban(TEST + "(?<!Smoke.java)", "\\bThread\\s*(\\.|::)\\s*sleep\\b", "an awaited condition with a deadline")

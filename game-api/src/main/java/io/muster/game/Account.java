@@ -73,8 +73,8 @@ public record Account(long id, Map<String, Long> balances, List<Document> docume
     }
 
     /**
-     * Returns the change that saves a value, and keeps the fields of the loaded document that its record lacks. With an
-     * {@link Edition}, a value that cannot be saved gives a change whose write is refused as malformed.
+     * Returns the change that saves a value, and keeps the fields of the loaded document that its record lacks. A value
+     * that cannot be saved gives a change whose write is refused as malformed.
      */
     public Change saving(final String name, final Record value)
     {

@@ -50,8 +50,8 @@ public interface Game
 
     /**
      * Decides if a player may take a free seat. Must not change the state of the game. The members of a group that
-     * arrives together are all asked before the first joins, and none joins if one is declined. With the edition, the
-     * players of a new match are such a group.
+     * arrives together are all asked before the first joins, and none joins if one is declined. The players of
+     * a new match are such a group.
      *
      * @param seat from 0 to {@link Stage#seatsMax()} - 1.
      * @return false to decline; the player receives a refusal. {@link Stage#decline} adds a reason to it.
@@ -99,7 +99,6 @@ public interface Game
      * Handles a {@link Stage#transfer} for which there is no seat. The player stays. For a group it is called for each
      * member after any failure; for a member that had left, right after its {@link #join} as {@link Arrival#RETURNED}.
      * If {@link Stage#transferParty} is refused at once, as for an unknown target, it is called only for that seat.
-     * Below feature level 7 the call can be lost if the game node fails meanwhile.
      *
      * @param code the name of a refusal code of the protocol, such as {@code AREA_FULL}.
      */
@@ -172,7 +171,7 @@ public interface Game
      * Handles a change of a seated player's balance from outside this instance: a grant of an operator, a transfer
      * with a guild, the reward of a season, or a late write of an earlier game. {@link Player#account} stays as it was
      * loaded. Called once for each change since that load, before the inputs of a tick. Changes and the outcomes of
-     * {@link #written} arrive in the order of the ledger. Needs feature level 6.
+     * {@link #written} arrive in the order of the ledger.
      * <p>
      * The call follows the change, so a balance that a game keeps is always a moment old. To pass an asset on, spend
      * it first, and grant it when that spend is stored.

@@ -6,7 +6,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A deterministic random number generator, which gives the same numbers on every machine.
  * <p>
- * From feature level 6 on, a game node gives the generator of each new instance a secret key. The numbers are then the
+ * A game node gives the generator of each new instance a secret key. The numbers are then the
  * key stream of ChaCha20, and players cannot compute any number from the others.
  * <p>
  * A generator without a key is SplitMix64, where a few numbers reveal all others. So draw hidden values from

@@ -118,7 +118,7 @@ public interface GameType
     /**
      * Returns the names of those {@link #collections} that the game only reads. A seat does not hold them, so services
      * change them during play, and the game gets {@link Game#documentChanged}. A write to such a collection throws. A
-     * typed game lists its read-only records in {@code static List<Class<?>> savedReadOnly()}. Needs feature level 7.
+     * typed game lists its read-only records in {@code static List<Class<?>> savedReadOnly()}.
      */
     default List<String> readOnlyCollections()
     {

@@ -143,7 +143,6 @@ public final class Rehearsal
         prepared.load();
         rethrow(prepared.failure());
         runner = new GameRunner(setup, prepared.game(), new Recorder());
-        runner.rehearse();
         runner.setClock(ServiceRehearsal.START_MS);
         runner.init();
         applyEffects();
@@ -328,7 +327,7 @@ public final class Rehearsal
         {
             for (int seat = 0; seat < seatsMax() && !isOver(); seat++)
             {
-                if (transfers.isStrict(seat))
+                if (transfers.targetOf(seat) != null)
                 {
                     refuseTransfer(seat, "INSTANCE_MATCHED");
                 }
@@ -445,8 +444,7 @@ public final class Rehearsal
     }
 
     /**
-     * True if the game has ended. An end in the tick of a transfer waits for the reply, or for the next tick. Without
-     * the {@link Edition}, it waits only for the transfer of a group.
+     * True if the game has ended. An end in the tick of a transfer waits for the reply, or for the next tick.
      */
     public boolean isOver()
     {

@@ -1,6 +1,5 @@
 package io.muster.game;
 
-import io.muster.game.runner.Editions;
 import io.muster.game.runner.GameRunner;
 
 import java.util.Arrays;
@@ -16,7 +15,7 @@ final class RehearsedTransfers
     /** By user id, the last departure of each player that has left in a group. */
     private final Map<Long, Departure> departures = new HashMap<>();
 
-    private record Request(int[] seats, TransferTarget target, long tick, boolean isStrict)
+    private record Request(int[] seats, TransferTarget target, long tick)
     {
     }
 
@@ -30,27 +29,19 @@ final class RehearsedTransfers
         final long partyId = isParty ? stage.player(seats[0]).partyId() : 0;
         final int[] members = partyId == 0 ? seats : IntStream.range(0, stage.seatsMax())
             .filter((seat) -> stage.player(seat) != null && stage.player(seat).partyId() == partyId).toArray();
-        final Request request = new Request(members, target, stage.tick(), true);
+        final Request request = new Request(members, target, stage.tick());
         Arrays.stream(members).forEach((seat) -> open.put(seat, request));
     }
 
-    /** Without the edition a single transfer has no effect until its test answers, as tests written for 0.4 expect. */
     void ask(final GameRunner runner, final int seat, final Destination destination)
     {
-        final boolean hasEdition = Editions.of(runner.setup().type().getClass()) > 0;
-        open.put(seat, new Request(new int[]{ seat }, destination, runner.stage().tick(), hasEdition));
+        open.put(seat, new Request(new int[]{ seat }, destination, runner.stage().tick()));
     }
 
     /** Returns the target of the open request for a seat, or null. */
     TransferTarget targetOf(final int seat)
     {
         return open.containsKey(seat) ? open.get(seat).target : null;
-    }
-
-    /** True if a seat has an open request to which the rehearsal applies the rules of a server. */
-    boolean isStrict(final int seat)
-    {
-        return open.containsKey(seat) && open.get(seat).isStrict;
     }
 
     int[] groupOf(final int seat)
@@ -67,7 +58,7 @@ final class RehearsedTransfers
     /** Older requests do not hold up the end of a game, since many tests never answer them. */
     boolean isAwaited(final GameRunner runner)
     {
-        return open.values().stream().anyMatch((it) -> it.isStrict && it.tick == runner.stage().tick());
+        return open.values().stream().anyMatch((it) -> it.tick == runner.stage().tick());
     }
 
     void onDeparted(final Player player, final int seat, final Destination destination)

@@ -4,7 +4,6 @@ import io.muster.game.limit.CallRules;
 import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
-import io.muster.game.runner.Editions;
 import io.muster.game.runner.InstanceEffects;
 import io.muster.game.runner.Json;
 import io.muster.game.runner.JsonValues;
@@ -50,7 +49,6 @@ public final class ServiceRehearsal
     private final Set<Long> created = new HashSet<>();
     private final GameRandom keys = new GameRandom(1);
     private final ServiceSet services;
-    private final Class<?> project;
 
     private long nowMs = START_MS;
     private long calls;
@@ -67,7 +65,6 @@ public final class ServiceRehearsal
     public ServiceRehearsal(final RehearsalStore store, final Class<?>... services)
     {
         this.services = ServiceSet.of(services);
-        project = services.length == 0 ? ServiceRehearsal.class : services[0];
         effects = new RehearsedEffects(store, this::nowMs);
     }
 
@@ -98,8 +95,7 @@ public final class ServiceRehearsal
             {
                 throw new IllegalArgumentException("the method asks a shared owner, so rehearse it with ask");
             }
-            // A test without the edition may leave out the service of a timer that never fires.
-            return Editions.of(project) > 0 ? services.checkTimers(ran) : ran;
+            return services.checkTimers(ran);
         });
         return result.get(0);
     }

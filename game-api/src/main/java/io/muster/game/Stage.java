@@ -31,7 +31,7 @@ public interface Stage
     /** Maximum number of {@link #score scores} of one tick. */
     int SCORES_PER_TICK_MAX = 4_096;
 
-    /** Maximum number of calls of {@link #transfer} in one tick. From feature level 7 on, each input counts anew. */
+    /** Maximum number of calls of {@link #transfer} in one tick. Each input counts anew. */
     int TRANSFERS_PER_TICK_MAX = 1_024;
 
     /** Maximum number of seats that are {@link #transfer(int[], TransferTarget) transferred} as one group. */
@@ -93,7 +93,7 @@ public interface Stage
 
     /**
      * Asks for the transfer of a player; does nothing when the seat is free. The player plays on until
-     * {@link Game#handOver} or {@link Game#transferRefused} is called. Before feature level 5 nothing happens.
+     * {@link Game#handOver} or {@link Game#transferRefused} is called.
      * The players of a match can be transferred once the game has reported its {@link #result(int...) result}.
      *
      * @throws IllegalArgumentException when there is no such seat.
@@ -111,8 +111,8 @@ public interface Stage
      * </pre>
      * The players play on until the target runs and has a seat for each. Then {@link Game#handOver} is called for each
      * member, and only after that {@link Game#leave} for each. After any failure all members are in their seats, and
-     * {@link Game#transferRefused} is called for each. A member without a connection is such a failure, and so is a
-     * cluster below feature level 7. A second request for players that are on their way gets {@code REQUEST_PENDING}.
+     * {@link Game#transferRefused} is called for each. A member without a connection is such a failure.
+     * A second request for players that are on their way gets {@code REQUEST_PENDING}.
      *
      * @throws IllegalArgumentException when there is no such seat, or more than {@link #GROUP_SEATS_MAX} are taken.
      * @throws IllegalStateException    beyond {@link #TRANSFERS_PER_TICK_MAX}.
@@ -337,9 +337,8 @@ public interface Stage
      * Ends the game as soon as the calling method returns. {@link Game#terminate()} is the last method called. Players
      * still receive what was sent to them.
      * <p>
-     * With the {@link Edition}, or while a group is on its way, {@code terminate} waits for the replies to the game's
-     * transfers. Meanwhile the game gets {@link Game#handOver} and {@link Game#leave}, but no input, timer, tick or new
-     * player.
+     * {@code terminate} waits for the replies to the game's transfers. Meanwhile the game gets {@link Game#handOver}
+     * and {@link Game#leave}, but no input, timer, tick or new player.
      */
     void end();
 
@@ -443,21 +442,6 @@ public interface Stage
     default <T extends Record> T config(final Class<T> record)
     {
         return Account.RECORDS.config(record);
-    }
-
-    /**
-     * Returns 6 if the cluster had feature level 6 or more when this instance started, and otherwise 5. It is the same
-     * on a standby and in a replay. A rehearsal has the newest level.
-     */
-    default int featureLevel()
-    {
-        return 6;
-    }
-
-    /** As {@link #featureLevel}, but also tells the levels above 6 apart. */
-    default int exactFeatureLevel()
-    {
-        return featureLevel();
     }
 
     /**

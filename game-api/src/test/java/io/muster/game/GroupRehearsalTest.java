@@ -1,21 +1,13 @@
 package io.muster.game;
 
-import io.muster.game.runner.Editions;
 import io.muster.game.typed.Range;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.io.IOException;
-import java.lang.reflect.Proxy;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -174,7 +166,7 @@ class GroupRehearsalTest
 
         arena.stage.transfer(0, Destination.area("town"));
         match.tick();
-        assertEquals(Destination.area("town"), match.transferOf(0), "without the edition, the test answers");
+        assertNull(match.transferOf(0));
 
         arena.stage.transfer(new int[]{ 0 }, Destination.area("town"));
         match.tick();
@@ -185,7 +177,7 @@ class GroupRehearsalTest
         match.tick();
 
         assertEquals(Destination.area("town"), match.targetOf(0));
-        assertEquals(List.of("INSTANCE_MATCHED 0"), arena.calls);
+        assertEquals(List.of("INSTANCE_MATCHED 0", "INSTANCE_MATCHED 0"), arena.calls);
     }
 
     @Test
@@ -201,36 +193,16 @@ class GroupRehearsalTest
     }
 
     @Test
-    void shouldEndAtOnceAfterASingleTransferWithoutTheEdition()
+    void shouldEndAfterASingleTransfer()
     {
         source.join(0, "ada");
         town.stage.transfer(0, Destination.area("town"));
         town.stage.end();
         source.disconnect(0);
+        assertFalse(source.isOver());
 
+        assertEquals("ada", source.handOver(0, Destination.area("town")).name());
         assertTrue(source.isOver());
-        assertEquals(Destination.area("town"), source.transferOf(0));
-    }
-
-    @Test
-    void shouldEndAfterASingleTransferWithTheEdition(@TempDir final Path project) throws IOException
-    {
-        Files.createDirectories(project.resolve(Editions.FILE).getParent());
-        Files.writeString(project.resolve(Editions.FILE), "1");
-        try (URLClassLoader loader =
-            new URLClassLoader(new URL[]{ project.toUri().toURL() }, Type.class.getClassLoader()))
-        {
-            final Rehearsal rehearsal = new Rehearsal((GameType)Proxy.newProxyInstance(loader,
-                new Class<?>[]{ GameType.class }, (proxy, method, values) -> method.invoke(new Type(town), values)), 1);
-            rehearsal.join(0, "ada");
-            town.stage.transfer(0, Destination.area("town"));
-            town.stage.end();
-            rehearsal.disconnect(0);
-            assertFalse(rehearsal.isOver());
-
-            assertEquals("ada", rehearsal.handOver(0, Destination.area("town")).name());
-            assertTrue(rehearsal.isOver());
-        }
     }
 
     @Test

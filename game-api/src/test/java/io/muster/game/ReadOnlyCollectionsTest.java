@@ -37,7 +37,7 @@ class ReadOnlyCollectionsTest
     {
     }
 
-    @Rules(name = "square", seatsMax = 2, format = 2)
+    @Rules(name = "square", seatsMax = 2)
     static final class MarketSquare extends TypedGame<MarketSquare.Square>
     {
         static final class Square

@@ -252,20 +252,12 @@ final class ServedProject implements AutoCloseable
         }
     }
 
-    /**
-     * The build precedes the start of the master, so the feature level is only known here. The files are also sent if
-     * the version does not become current, since the master lists it as the jar of the game node.
-     */
+    /** Sends the files also if the version does not become current, since the master lists it as the node's jar. */
     private void sendPage(final Cluster cluster)
     {
         final Path files = PageIndex.of(project.bundle()).isEmpty() ? null : project.pageFiles().orElse(null);
         if (files == null)
         {
-            return;
-        }
-        if (!PageUpload.isPossible(cluster))
-        {
-            writeVersion(project.withPageOutside(() -> false));
             return;
         }
         try

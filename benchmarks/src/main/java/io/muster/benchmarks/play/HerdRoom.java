@@ -43,7 +43,6 @@ public final class HerdRoom implements GameListener
         mirrors = Stream.generate(Mirror::new).limit(isDecoded ? Herd.SEATS : 0).toList();
         runner = new GameRunner(
             new GameSetup(type, new AttributeSchema(type), Herd.SEATS, 1, GameParameters.NONE), herd, this);
-        runner.rehearse(); // For the newest feature level.
         runner.init();
         herd.populate(entities);
         for (int seat = 0; seat < Herd.SEATS; seat++)

@@ -39,7 +39,6 @@ final class GameProject
         final String path = packageName.replace('.', '/');
         final String kind = isTyped ? "typed/" : "bytes/";
         write(kind + "README.txt", "README.md");
-        write("package-info.txt", "src/main/java/" + path + "/package-info.java");
         write(kind + "Game.txt", "src/main/java/" + path + "/" + className + ".java");
         write(kind + "GameTest.txt", "src/test/java/" + path + "/" + className + "Test.java");
         if (isTyped)
@@ -62,7 +61,7 @@ final class GameProject
         final String path = "kotlin/" + packageName.replace('.', '/') + "/";
         write("kotlin/settings.gradle.kts.txt", "settings.gradle.kts");
         write("kotlin/build.gradle.kts.txt", "build.gradle.kts");
-        write("package-info.txt", "src/main/java/" + packageName.replace('.', '/') + "/package-info.java");
+        write("kotlin/package-info.txt", "src/main/java/" + packageName.replace('.', '/') + "/package-info.java");
         write("kotlin/Game.txt", "src/main/" + path + className + ".kt");
         write("kotlin/Meta.txt", "src/main/" + path + serviceClass() + ".kt");
         write("kotlin/GameTest.txt", "src/test/" + path + className + "Test.kt");

@@ -17,7 +17,7 @@ import java.util.List;
     name = "update",
     header = "Move a project to this version of Muster.",
     description = "Replaces the game API and the SDK in DIRECTORY/lib, and their versions in the build files. It" +
-        " changes no source of the game, and no edition.",
+        " changes no source of the game.",
     footer = "  ./muster update my-game")
 public final class UpdateCommand implements MusterCommand
 {

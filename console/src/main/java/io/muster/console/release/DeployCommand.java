@@ -141,7 +141,7 @@ public final class DeployCommand implements MusterCommand
     /** A version without a page would take the game from the players, so it gets the page of the current one. */
     private Path build(final Cluster cluster, final Path bundle) throws IOException
     {
-        project().withPageOutside(() -> PageUpload.isPossible(cluster)).build("", bundle, this::warn);
+        project().build("", bundle, this::warn);
         try (BundleWriter writer = new BundleWriter(bundle))
         {
             final Optional<String> current = writer.has(Bundle.PAGE) ? Optional.empty() : Release.currentOf(cluster);

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
     name = "rollback",
     header = "Withdraw the trial, or else go back to the version before the current one.",
     description = "Instances of the withdrawn version play to their end. Each further rollback goes back one more" +
-        " version, up to eight. With an edition, a rollback that would make stored data unreadable needs --force.",
+        " version, up to eight. A rollback that would make stored data unreadable needs --force.",
     footer = { "  ./muster rollback", "  ./muster rollback --from 3k8f0d2m7q1x --reason \"shop is empty\"" })
 public final class RollbackCommand implements MusterCommand
 {

@@ -101,7 +101,8 @@ public final class ReplayCallCommand implements MusterCommand
     {
         final ExecutorService threads =
             DebuggerHold.isPossible() ? Executors.newSingleThreadExecutor() : ServiceTools.newThreads();
-        try (JarVersion version = JarVersion.of(new GameJar(jar == null ? replay.bundle() : jar).types().get(0)))
+        try (JarVersion version = JarVersion.of(
+            (jar == null ? GameJar.load(replay.bundle(), "the recorded version") : new GameJar(jar).types()).get(0)))
         {
             final GameLog log = (isWarning, line) -> line.lines().forEach((it) -> print("  log " + it));
             return CompletableFuture

@@ -40,7 +40,7 @@ class VersionReplayTest
         import java.util.*;
         import org.agrona.*;
 
-        @Rules(name = "bout", seatsMax = 4, format = 2)
+        @Rules(name = "bout", seatsMax = 4)
         public class Bout extends TypedGame<Bout.Ring> {
             enum Mark { A, B, C, D, E, F }
             static class Side { /*side*/ int life = 3; }

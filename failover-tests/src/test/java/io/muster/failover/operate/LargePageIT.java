@@ -1,7 +1,6 @@
 package io.muster.failover.operate;
 
 import io.muster.console.local.LocalAdminApi;
-import io.muster.game.runner.Editions;
 import io.muster.node.Await;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
@@ -9,7 +8,6 @@ import io.muster.node.version.PageContent;
 import io.muster.operations.cluster.PortableJar;
 import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.PortBlock;
-import io.muster.server.project.BundleWriter;
 import io.muster.server.project.Project;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,14 +86,8 @@ class LargePageIT
     void shouldDeployADownloadedVersionOnAnotherServer() throws IOException
     {
         release = new StudioProject(folder.resolve("release")).write("web/public/index.html", "first page");
-        final Path jar = Project.of(StudioProject.in(folder).root(), folder.resolve("build"), false)
-            .build("", folder.resolve("game.jar"));
-        // With the edition, a page that is small enough for an upload of the admin API lies outside its jar too.
-        try (BundleWriter writer = new BundleWriter(jar))
-        {
-            writer.addText(Editions.FILE, Files.writeString(folder.resolve("edition"), "1"));
-            writer.write(release.root().resolve("game.jar"));
-        }
+        Project.of(StudioProject.in(folder).root(), folder.resolve("build"), false)
+            .build("", release.root().resolve("game.jar"));
         writeMedia("film.mp4", FILM_BYTES, "end 1");
         try (ports; OperatedServer started = new OperatedServer(folder))
         {

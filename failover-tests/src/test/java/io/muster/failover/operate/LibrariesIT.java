@@ -32,7 +32,6 @@ import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A new project with libraries from Maven Central, of which the server has other versions. */
 @Tag("packages")
@@ -159,7 +158,6 @@ class LibrariesIT
 
             assertEachLineOnce(firstLog + server.log(), id);
             shouldReplayWithTheMathOfOtherProcessors(id);
-            shouldNameTheReplacedLibrariesWithoutTheEdition();
         }
     }
 
@@ -206,16 +204,6 @@ class LibrariesIT
 
         assertEquals(0, replay.awaitEnd(Operator.COMMAND_S).exitStatus(), replay::text);
         assertEquals(1, found("(?m)^\\[tick=(\\d+)] INFO Lab: step 1$", replay.out()).size(), replay::text);
-    }
-
-    private void shouldNameTheReplacedLibrariesWithoutTheEdition() throws IOException
-    {
-        Files.delete(project.root().resolve("src/main/java/games/lab/package-info.java"));
-
-        final String warning = operator.execute("deploy --dry-run lab").err();
-
-        List.of("jackson-databind-", "snakeyaml-", "slf4j-api-")
-            .forEach((library) -> assertTrue(warning.contains(library), warning));
     }
 
     private static void assertEachLineOnce(final String logs, final long id)

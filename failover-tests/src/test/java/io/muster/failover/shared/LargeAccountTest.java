@@ -31,7 +31,7 @@ class LargeAccountTest
     private static final String TABLE = """
         package games;
         import io.muster.game.typed.*;
-        @Rules(name = "cardtable", seatsMax = 2, usesStore = true, requiresAccount = true, format = 2)
+        @Rules(name = "cardtable", seatsMax = 2, usesStore = true, requiresAccount = true)
         public class Table extends TypedGame<Table.Count> {
             static class Count { int kinds; }
             @Override protected void update(long tick) {

@@ -97,7 +97,7 @@ class ServicesTest
         import io.muster.game.Player;
         import io.muster.game.typed.*;
         import java.util.Map;
-        @Rules(name = "bazaar", seatsMax = 2, usesStore = true, requiresAccount = true, format = 2)
+        @Rules(name = "bazaar", seatsMax = 2, usesStore = true, requiresAccount = true)
         public final class Bazaar extends TypedGame<Bazaar.Clock> {
             static final class Clock { long nowMs; }
             @Override protected void update(long tick) { state.nowMs = stage.nowMs(); }

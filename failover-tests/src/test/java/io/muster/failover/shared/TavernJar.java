@@ -36,7 +36,7 @@ public final class TavernJar
             Stream.of("tavern/Tavern.java", "tavern/Bar.java", "swarm/Swarm.java").map(SOURCES::resolve).toList());
     }
 
-    /** Writes {@code square.jar}, whose games have the edition, into a folder, and returns the file. */
+    /** Writes {@code square.jar} into a folder, and returns the file. */
     public static Path writeSquareTo(final Path folder) throws IOException
     {
         return writeTo(folder, "square",

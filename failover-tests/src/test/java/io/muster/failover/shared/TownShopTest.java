@@ -32,7 +32,7 @@ class TownShopTest
         import io.muster.game.*;
         import io.muster.game.typed.*;
         import java.util.List;
-        @Rules(name = "smithy", seatsMax = 2, requiresAccount = true, format = 2)
+        @Rules(name = "smithy", seatsMax = 2, requiresAccount = true)
         public class Smithy extends TypedGame<Smithy.Square> {
             @Saved record Sheath(int sword) { }
             static class Square { int changes; int sword; }

@@ -3,6 +3,7 @@ package io.muster.game.runner;
 import io.muster.game.Config;
 import io.muster.game.GameType;
 import io.muster.game.json.JsonText;
+import io.muster.game.old.OldJarRule;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +27,8 @@ public final class ConfigFiles
         {
             final String file = "config/" + nameOf(record) + ".json";
             ConfigTypes.check(file, record);
-            final ConfigReader reader = new ConfigReader(JsonText.of(file, textOf(record, file)), Editions.of(record));
+            final ConfigReader reader = new ConfigReader(
+                JsonText.of(file, textOf(record, file)), !OldJarRule.LEADING_ZEROS.holdsFor(record));
             final Object value = ContextLoaders.call(record.getClassLoader(), () -> reader.readFile(record));
             return new Contents(value, Collections.unmodifiableMap(reader.parts));
         }

@@ -1,6 +1,7 @@
 package io.muster.game.runner;
 
 import io.muster.game.json.JsonText;
+import io.muster.game.old.OldJarRule;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -38,11 +39,10 @@ final class ConfigReader
     private final JsonText text;
     private final boolean refusesLeadingZeros;
 
-    /** @param edition of the project. A stored version without one may have a number such as 007, and must load. */
-    ConfigReader(final JsonText text, final int edition)
+    ConfigReader(final JsonText text, final boolean refusesLeadingZeros)
     {
         this.text = text;
-        refusesLeadingZeros = edition > 0;
+        this.refusesLeadingZeros = refusesLeadingZeros;
     }
 
     Object readFile(final Class<?> record)
@@ -234,7 +234,7 @@ final class ConfigReader
     {
         try
         {
-            if (Editions.of(field.getDeclaringClass()) > 0)
+            if (!OldJarRule.UNCHECKED_LIMITS.holdsFor(field.getDeclaringClass()))
             {
                 ValueLimits.check(value, field, field.getDeclaringClass(), memberOf(path, field.getName()));
             }

@@ -11,6 +11,7 @@ import io.muster.game.LeaveReason;
 import io.muster.game.Player;
 import io.muster.game.Stage;
 import io.muster.game.WriteOutcome;
+import io.muster.game.old.InstanceRules;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -68,16 +69,10 @@ public final class GameRunner
         values = new StepValues(setup.type().saved());
     }
 
-    /** Gives a game without a key for its random numbers the newest {@link Stage#featureLevel}. */
-    public void rehearse()
+    /** Sets the {@link InstanceRules} before {@link #init}, as a journal has them. Otherwise they are the newest. */
+    public void setRules(final int number)
     {
-        stage.level = GameStage.LEVEL_MAX;
-    }
-
-    /** Sets the {@link Stage#featureLevel} before {@link #init}. A level below 7 is ignored, since the key tells it. */
-    public void setFeatureLevel(final int level)
-    {
-        stage.level = level < GameStage.RECORDED_LEVEL ? 0 : Math.min(level, GameStage.LEVEL_MAX);
+        stage.recordedRules = Math.min(number, InstanceRules.NEWEST);
     }
 
     /** Runs restored copies beside the game from now on, and tells a host if one differs. */

@@ -14,6 +14,8 @@ import io.muster.game.Player;
 import io.muster.game.Room;
 import io.muster.game.Stage;
 import io.muster.game.TransferTarget;
+import io.muster.game.old.InstanceRules;
+import io.muster.game.old.OldInstanceRule;
 import io.muster.game.typed.wire.GameShape;
 import org.agrona.DirectBuffer;
 
@@ -28,7 +30,7 @@ import java.util.function.IntConsumer;
  * The stage of a game, the same for every host. It stores the state that the host keeps for the game, and validates all
  * calls of the game.
  */
-final class GameStage implements Stage
+final class GameStage implements Stage, InstanceRules
 {
     /** The planned removal of a player from its seat: none, by the game, or by the host. */
     private enum Removal
@@ -36,17 +38,13 @@ final class GameStage implements Stage
         NONE, BY_GAME, BY_HOST
     }
 
-    /** From this feature level on, journals and seeds carry the level of an instance. */
-    static final int RECORDED_LEVEL = 7;
-    static final int LEVEL_MAX = 7;
-
     final Timers timers = new Timers();
     /** Null if the game does not use the store. */
     final GameWrites writes;
     final GameRoom room;
     boolean hasResult;
-    /** 0 below {@link #RECORDED_LEVEL}. */
-    int level;
+    /** The number of the rules, as a journal has it. */
+    int recordedRules = NEWEST;
     /** Null unless restored copies run beside the game. */
     RestoreCheck check;
     /** The result of the game's last method that has one. */
@@ -141,7 +139,7 @@ final class GameStage implements Stage
     /** Players choose the number of inputs of a tick, so they must not be able to exhaust the limit of transfers. */
     void beforeInput()
     {
-        transfersOfTick = level == 0 ? transfersOfTick : 0;
+        transfersOfTick = OldInstanceRule.TRANSFERS_PER_TICK.holdsFor(this) ? transfersOfTick : 0;
     }
 
     /** Sets the player of a seat, or null. */
@@ -377,16 +375,9 @@ final class GameStage implements Stage
     }
 
     @Override
-    public int featureLevel()
+    public int rules()
     {
-        return Math.min(6, exactFeatureLevel());
-    }
-
-    /** The instances of level 6 have a key, which journals and seeds carry. */
-    @Override
-    public int exactFeatureLevel()
-    {
-        return level != 0 ? level : random.key().capacity() > 0 ? 6 : 5;
+        return InstanceRules.ofRecorded(recordedRules, random.key().capacity() > 0);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.muster.game.runner;
 
 import io.muster.game.json.JsonText;
+import io.muster.game.old.OldJarRule;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -78,7 +79,8 @@ public final class JsonValues
     static String forClients(final Object value, final Type type, final Class<?> project, final boolean isForPlayers)
     {
         ValueLimits.checkOwn(value, project, ConfigTypes.rawOf(type).getSimpleName());
-        return Json.print(Spellings.forClients(treeOf(value), type, isForPlayers && Editions.of(project) > 0));
+        return Json.print(
+            Spellings.forClients(treeOf(value), type, isForPlayers && !OldJarRule.ROUNDED_LONGS.holdsFor(project)));
     }
 
     static RecordForm formOf(final Class<?> record)
@@ -200,8 +202,8 @@ public final class JsonValues
         if (!isStrict && !all.keySet().containsAll(form.types.keySet()))
         {
             form.initial().forEach((name, value) -> all.computeIfAbsent(name, (same) ->
-                form.isOptional(name) && members.containsKey(name) && Editions.isRecompiled(form.record) ?
-                null : treeOf(value)));
+                form.isOptional(name) && members.containsKey(name) &&
+                !OldJarRule.DOCUMENTS_OF_0_4.holdsFor(form.record) ? null : treeOf(value)));
         }
         final Object value = form.create(valuesOf(all, form.types, path + "."), path);
         if (origins != null)

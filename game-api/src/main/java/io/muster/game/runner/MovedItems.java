@@ -1,5 +1,7 @@
 package io.muster.game.runner;
 
+import io.muster.game.old.OldJarRule;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,9 +13,9 @@ import java.util.Optional;
  * run of a call or one step of a game. Not thread-safe.
  * <p>
  * A new item continues the item with its key that an earlier save has removed. If the copy is saved first, it may as
- * well be a second item. A call with the edition is then refused when it removes the original. A game cannot be refused
- * there, since the copy may be in an earlier write, and the player would own both. So in a game, and without the
- * edition, an item with an {@code id} continues the only loaded item with that id.
+ * well be a second item. A call is then refused when it removes the original. A game cannot be refused there, since
+ * the copy may be in an earlier write, and the player would own both. So in a game, an item with an {@code id}
+ * continues the only loaded item with that id.
  */
 final class MovedItems
 {
@@ -138,7 +140,7 @@ final class MovedItems
 
     private boolean refusesDoubt(final RecordNode item)
     {
-        return isAtomic && Editions.of(item.type) > 0;
+        return isAtomic && !OldJarRule.GUESSED_ITEMS.holdsFor(item.type);
     }
 
     private void requireSure(final boolean isSure, final RecordNode item)

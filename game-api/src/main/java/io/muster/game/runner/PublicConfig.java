@@ -2,6 +2,7 @@ package io.muster.game.runner;
 
 import io.muster.game.Config;
 import io.muster.game.json.JsonText;
+import io.muster.game.old.OldJarRule;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
@@ -33,7 +34,7 @@ final class PublicConfig
 
     static String jsonOf(final Object record)
     {
-        return new PublicConfig(Editions.of(record.getClass()) > 0).json(record, false);
+        return new PublicConfig(!OldJarRule.ROUNDED_LONGS.holdsFor(record.getClass())).json(record, false);
     }
 
     /** @param isPublic true inside a record or a component with the annotation. */

@@ -1,5 +1,7 @@
 package io.muster.game.runner;
 
+import io.muster.game.old.OldJarRule;
+
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,8 +22,7 @@ import java.util.stream.Stream;
  * <p>
  * Records are immutable, so a changed item and a new item are both new objects. A record continues the record from
  * which it was loaded, or else an equal record, or else the only record with its {@link RecordForm#key key}. The search
- * looks in the same field first, and then in the whole document. If these rules leave a doubt, the edition refuses
- * the value. A project without an edition has always been able to save it, and gets the most likely pairs.
+ * looks in the same field first, and then in the whole document. If these rules leave a doubt, the value is refused.
  */
 final class RecordPairs
 {
@@ -53,7 +54,7 @@ final class RecordPairs
         this.stored = stored;
         this.fresh = fresh;
         this.origins = origins;
-        refusesDoubt = Editions.of(fresh.get(0).type) > 0;
+        refusesDoubt = !OldJarRule.GUESSED_ITEMS.holdsFor(fresh.get(0).type);
         listed = stored.stream().map((it) -> it.form).distinct().flatMap((it) -> it.types.values().stream())
             .filter((it) -> ConfigTypes.rawOf(it) == List.class).map(ConfigTypes::elementOf).toList();
         stored.stream().skip(1).filter(RecordNode::hasUnknown)

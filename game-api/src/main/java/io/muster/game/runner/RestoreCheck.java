@@ -199,7 +199,7 @@ public final class RestoreCheck
             }
 
             copy = new GameRunner(prepared.setup(), prepared.game(), actionsOfCopy.before(null));
-            copy.setFeatureLevel(original.stage.exactFeatureLevel());
+            copy.setRules(original.stage.recordedRules);
             copy.stage.random().useKey(original.stage.random().key());
             copy.setClock(original.timeOf(0));
             copy.init();

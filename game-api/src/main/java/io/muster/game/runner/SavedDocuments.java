@@ -6,6 +6,7 @@ import io.muster.game.Document;
 import io.muster.game.DocumentCollection;
 import io.muster.game.Saved;
 import io.muster.game.json.JsonText;
+import io.muster.game.old.OldJarRule;
 
 import java.util.List;
 import java.util.Set;
@@ -139,7 +140,7 @@ public final class SavedDocuments
         }
         catch (final Unreadable | IllegalArgumentException ex)
         {
-            if (Editions.of(value.getClass()) == 0)
+            if (OldJarRule.THROWING_SAVES.holdsFor(value.getClass()))
             {
                 throw ex;
             }

@@ -3,6 +3,7 @@ package io.muster.game.runner;
 import io.muster.game.Config;
 import io.muster.game.Saved;
 import io.muster.game.limit.CallRules;
+import io.muster.game.old.OldJarRule;
 import io.muster.game.service.Hook;
 import io.muster.game.service.Notice;
 import io.muster.game.service.Service;
@@ -54,7 +55,7 @@ public final class ServiceSet
     public static ServiceSet of(final Class<?>... services)
     {
         return new ServiceSet(List.of(services), parameterNamesIn(Stream.of(services).map(Class::getClassLoader)
-            .distinct().flatMap((it) -> Editions.linesOf(it, INDEX).stream()).toList()));
+            .distinct().flatMap((it) -> JarIndex.linesOf(it, INDEX).stream()).toList()));
     }
 
     /**
@@ -151,7 +152,7 @@ public final class ServiceSet
         final Class<?> service = method.method().getDeclaringClass();
         final CallResult result = ContextLoaders.call(service.getClassLoader(), () -> method.run(input));
         if (CallRules.isMisfit(result.code()) && input.trigger().equals(Hook.ACCOUNT_CREATED.name()) &&
-            Editions.of(service) > 0)
+            !OldJarRule.IGNORED_WELCOME.holdsFor(service))
         {
             // Unlike a misfit, a failure holds up the calls of the account.
             final String cause = result.code() + " in " + method.label() + ": " + result.text();

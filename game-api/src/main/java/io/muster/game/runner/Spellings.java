@@ -1,6 +1,7 @@
 package io.muster.game.runner;
 
 import io.muster.game.Change;
+import io.muster.game.old.OldJarRule;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Type;
@@ -73,7 +74,7 @@ final class Spellings
                 hints.put(hintOf(raw, it), names.subList(0, names.size() - 1));
             }
             // With its fraction, a whole double is a Double for a later step too.
-            return (it instanceof Double || it instanceof Float) && Editions.of(record) > 0 &&
+            return (it instanceof Double || it instanceof Float) && !OldJarRule.WHOLE_DOUBLES.holdsFor(record) &&
                 Json.wholeOf(Json.print(it)) != null ? new BigDecimal(Json.print(it) + ".0") : it;
         }).convert(tree, record));
         if (!hints.isEmpty())

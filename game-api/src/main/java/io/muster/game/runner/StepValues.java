@@ -2,6 +2,7 @@ package io.muster.game.runner;
 
 import io.muster.game.Account;
 import io.muster.game.Saved;
+import io.muster.game.old.OldJarRule;
 
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -67,7 +68,7 @@ final class StepValues
     {
         final StepValues step = RUNNING.get();
         final StoredValues values = of(account);
-        if (step != null && Editions.isRecompiled(saved))
+        if (step != null && !OldJarRule.DOCUMENTS_OF_0_4.holdsFor(saved))
         {
             final List<Class<?>> items =
                 ConfigTypes.recordsIn(saved).stream().filter((it) -> JsonValues.formOf(it).hasId()).toList();

@@ -1,6 +1,8 @@
 package io.muster.game.runner;
 
 import io.muster.game.Document;
+import io.muster.game.old.OldJarRule;
+import io.muster.game.old.PositionalMerge;
 
 import java.lang.reflect.Type;
 import java.util.IdentityHashMap;
@@ -16,6 +18,8 @@ final class StoredValues
 {
     /** Stands for the path of the timer that has fired. */
     private static final String TIMER = "timer";
+    private static final PositionalMerge OLD_MERGE = new PositionalMerge((record) -> JsonValues.formOf(record).types,
+        (tree, type) -> JsonValues.treeOf(JsonValues.LENIENT.valueOf(tree, type, "")));
 
     private final Map<Object, Map<?, ?>> origins;
     private final MovedItems moved;
@@ -35,10 +39,11 @@ final class StoredValues
     <T> T read(final Class<T> record, final Document document)
     {
         final String path = SavedDocuments.collectionOf(record);
+        final boolean hidesConstants = !OldJarRule.UNREADABLE_CONSTANTS.holdsFor(record);
         try
         {
             final Object fields = UpgradeSteps.fieldsOf(record, document);
-            final T value = record.cast(JsonValues.ofStore(Editions.of(record) > 0, document == null ? null : origins)
+            final T value = record.cast(JsonValues.ofStore(hidesConstants, document == null ? null : origins)
                 .valueOf(fields, record, path));
             moved.onLoaded(pathOf(document), RecordNode.allIn(fields, record));
             return value;
@@ -76,8 +81,8 @@ final class StoredValues
         ValueLimits.checkOwn(value, record, SavedDocuments.collectionOf(record));
         final Map<?, ?> old =
             replaced == null ? UpgradeSteps.fieldsOf(record, null) : origins.remove(read(record, replaced));
-        final Map<String, Object> fields = Spellings.stored(Editions.isRecompiled(record) ?
-            merged(value, old, replaced) : ReleasedMerge.merged(JsonValues.treeOf(value), old, record), record);
+        final Map<String, Object> fields = Spellings.stored(OldJarRule.DOCUMENTS_OF_0_4.holdsFor(record) ?
+            OLD_MERGE.merged(JsonValues.treeOf(value), old, record) : merged(value, old, replaced), record);
         UpgradeSteps.mark(record, fields);
         return Json.print(fields);
     }
@@ -88,7 +93,7 @@ final class StoredValues
         final Class<?> record = value.getClass();
         ValueLimits.checkOwn(value, record, record.getSimpleName());
         final Map<String, Object> fields = JsonValues.membersOf(
-            Editions.isRecompiled(record) ? merged(value, Map.of(), null) : JsonValues.treeOf(value));
+            OldJarRule.DOCUMENTS_OF_0_4.holdsFor(record) ? JsonValues.treeOf(value) : merged(value, Map.of(), null));
         RecordNode.allIn(fields, record).forEach((it) -> it.members.keySet().removeAll(UpgradeSteps.MARKS));
         return Json.print(Spellings.stored(fields, record));
     }
@@ -101,14 +106,15 @@ final class StoredValues
     Object readTimer(final Class<?> record, final String json)
     {
         final Object tree = Spellings.present(Json.parse(record.getSimpleName(), json), record);
-        for (final RecordNode node : RecordNode.allIn(Editions.isRecompiled(record) ? tree : null, record))
+        final boolean isChecked = !OldJarRule.DOCUMENTS_OF_0_4.holdsFor(record);
+        for (final RecordNode node : RecordNode.allIn(isChecked ? tree : null, record))
         {
             node.members.remove(Spellings.HINTS);
             final List<String> unknown = node.unknownFields();
             final List<String> missing = node.form.types.keySet().stream().filter((name) ->
                 !node.members.containsKey(name) && !node.form.isOptional(name) && node.form.initial().isEmpty())
                 .toList();
-            JsonValues.require(Editions.of(record) == 0 ? missing.isEmpty() || unknown.isEmpty() :
+            JsonValues.require(OldJarRule.LENIENT_TIMERS.holdsFor(record) ? missing.isEmpty() || unknown.isEmpty() :
                 missing.isEmpty() && (unknown.isEmpty() || node.parent != null), "the timer's " + node.path(),
                 "has the fields " + node.members.keySet() + ", but its record has " + node.form.types.keySet() +
                 "; mark a renamed field with @Formerly, and give a new field its default in initial()");

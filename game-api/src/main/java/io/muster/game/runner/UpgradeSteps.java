@@ -2,6 +2,7 @@ package io.muster.game.runner;
 
 import io.muster.game.Document;
 import io.muster.game.Saved;
+import io.muster.game.old.OldJarRule;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -25,7 +26,7 @@ final class UpgradeSteps
     /** The oldest version that gives the fields the same meaning. Absent if every version does. */
     private static final String SINCE = "$since";
 
-    /** The version after which the steps have only added fields. Only a project with an edition writes this mark. */
+    /** The version after which the steps have only added fields. */
     private static final String ADDS = "$adds";
 
     static final List<String> MARKS = List.of(VERSION, SINCE, ADDS);
@@ -49,7 +50,8 @@ final class UpgradeSteps
         final Set<String> known = JsonValues.formOf(record).types.keySet();
         if (stored < version)
         {
-            fields.keySet().removeIf((name) -> Editions.of(record) > 0 ? MARKS.contains(name) : !known.contains(name));
+            fields.keySet().removeIf(
+                (name) -> OldJarRule.PLAIN_UPGRADES.holdsFor(record) ? !known.contains(name) : MARKS.contains(name));
         }
         else if (fields.get(SINCE) instanceof Long since && since > version)
         {
@@ -73,7 +75,7 @@ final class UpgradeSteps
 
     private static Object upgraded(final Class<?> record, final Map<?, ?> stored, final int from)
     {
-        if (Editions.of(record) > 0 ||
+        if (!OldJarRule.PLAIN_UPGRADES.holdsFor(record) ||
             ConfigTypes.recordsIn(record).stream().anyMatch((it) -> JsonValues.formOf(it).hasFormerNames()))
         {
             return upgradedUnderWatch(record, stored, from);
@@ -141,12 +143,12 @@ final class UpgradeSteps
         {
             final WatchedFields watch = trial(record, from, fields);
             adds = watch.hasConsumed() ? Math.max(adds, from + 1L) : adds;
-            if (watch.isRedefined && (Editions.isRecompiled(record) || !fields.containsKey(SINCE)))
+            if (watch.isRedefined && (!OldJarRule.DOCUMENTS_OF_0_4.holdsFor(record) || !fields.containsKey(SINCE)))
             {
                 fields.put(SINCE, from + 1L);
             }
         }
-        if (Editions.of(record) > 0 && versionOf(record) > 1 && !isLater(record, fields))
+        if (!OldJarRule.PLAIN_UPGRADES.holdsFor(record) && versionOf(record) > 1 && !isLater(record, fields))
         {
             fields.put(ADDS, adds);
         }
@@ -158,7 +160,7 @@ final class UpgradeSteps
      */
     private static WatchedFields trial(final Class<?> record, final int from, final Object fields)
     {
-        final boolean isThorough = Editions.isRecompiled(record);
+        final boolean isThorough = !OldJarRule.DOCUMENTS_OF_0_4.holdsFor(record);
         final WatchedFields watch = new WatchedFields(record, isThorough);
         for (final Object tree : isThorough ? List.of(fields, sampleOf(record, Set.of())) : List.of(fields))
         {

@@ -1,6 +1,7 @@
 package io.muster.game.runner;
 
 import io.muster.game.json.JsonText;
+import io.muster.game.old.OldJarRule;
 import io.muster.game.typed.Max;
 import io.muster.game.typed.Range;
 
@@ -18,22 +19,22 @@ import java.util.stream.IntStream;
  * @param range null without that annotation.
  * @param max   likewise.
  */
-record ValueLimits(Range range, Max max, boolean hasEdition)
+record ValueLimits(Range range, Max max, boolean limitsAllTexts)
 {
-    /** The default of {@link Max#text}. A project without an edition has never asked for that limit. */
+    /** The default of {@link Max#text}. */
     private static final int TEXT_BYTES = 32;
 
     /** Checks the value of a field or a parameter of a class, with all records in it. */
     static void check(final Object value, final AnnotatedElement variable, final Class<?> owner, final String path)
     {
-        new ValueLimits(variable.getAnnotation(Range.class), variable.getAnnotation(Max.class), Editions.of(owner) > 0)
-            .check(value, path, true);
+        new ValueLimits(variable.getAnnotation(Range.class), variable.getAnnotation(Max.class),
+            !OldJarRule.UNCHECKED_LIMITS.holdsFor(owner)).check(value, path, true);
     }
 
-    /** Checks a value that the author has made, if the project of a class has an edition. */
+    /** Checks a value that the author has made. @param owner a class of its project. */
     static void checkOwn(final Object value, final Class<?> owner, final String path)
     {
-        if (Editions.of(owner) > 0)
+        if (!OldJarRule.UNCHECKED_LIMITS.holdsFor(owner))
         {
             new ValueLimits(null, null, true).check(value, path, true);
         }
@@ -62,7 +63,8 @@ record ValueLimits(Range range, Max max, boolean hasEdition)
             map.keySet().forEach((key) -> check(key, "a key of " + path, false));
             map.forEach((key, it) -> check(it, path + "." + JsonText.shortened(key.toString()), false));
         }
-        else if (value instanceof String text && max != null && (isOutermost || hasEdition || max.text() != TEXT_BYTES))
+        else if (value instanceof String text && max != null &&
+            (isOutermost || limitsAllTexts || max.text() != TEXT_BYTES))
         {
             final int bytesMax = isOutermost ? max.value() : max.text();
             JsonValues.require(text.getBytes(StandardCharsets.UTF_8).length <= bytesMax, path,

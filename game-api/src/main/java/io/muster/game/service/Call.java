@@ -45,7 +45,7 @@ public interface Call
     /** Bytes of the JSON of a result. */
     int RESULT_BYTES_MAX = StoreLimits.RESULT_BYTES_MAX;
 
-    /** Bytes of the JSON of a notice, of the value of a timer, and of a result for an SDK of release 0.4. */
+    /** Bytes of the JSON of a notice, and of the value of a timer. */
     int VALUE_BYTES_MAX = 16_000;
 
     /** Returns the account for which the call runs; 0 for a job, a shared owner, and a backend that names none. */
@@ -116,7 +116,7 @@ public interface Call
 
     /**
      * True if another account exists, has no ban, and has not blocked this account. Do not show a player the cause.
-     * Always true in a rehearsal, and until the upgrade from 0.4 is finalized.
+     * Always true in a rehearsal.
      */
     default boolean canReach(final long accountId)
     {
@@ -167,7 +167,7 @@ public interface Call
 
     /**
      * Creates a private instance after the commit, and gives this account's player a seat in it. The player must be
-     * logged in, and have no seat or a seat in an area. Needs feature level 7.
+     * logged in, and have no seat or a seat in an area.
      * <pre>
      *   call.spend("key", 1);
      *   call.createInstance(Destination.create("dungeon", GameParameters.of(new Level(2))), new Refund("key", 1));
@@ -196,7 +196,7 @@ public interface Call
      * <pre>
      *   return call.ask(SharedOwner.of("lot", id), new Buy()).paying("gold", price);
      * </pre>
-     * A guild that does not exist gives {@code RECEIVER_UNKNOWN}. This and all later methods need feature level 7.
+     * A guild that does not exist gives {@code RECEIVER_UNKNOWN}.
      */
     default <R> Answer<R> ask(final SharedOwner owner, final Question<R> question)
     {

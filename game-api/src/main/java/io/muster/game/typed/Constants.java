@@ -141,7 +141,7 @@ final class Constants
     {
         Warnings.add(name.owner().getSimpleName() + "." + name.field(), "is filled while games run, and a state has" +
             " one of its objects. After a move or a takeover that object may be null or another one; fill the" +
-            " collection in a static initializer, or declare @Edition(1)");
+            " collection in a static initializer, or build the project with this release");
     }
 
     Object valueOf(final Name name) throws NoSuchFieldException

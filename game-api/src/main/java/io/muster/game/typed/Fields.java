@@ -187,7 +187,7 @@ public final class Fields
     {
         if (entities.hasJumps())
         {
-            Warnings.add("Entities.jump", "has no effect in format 1; declare @Rules(format = 2)");
+            Warnings.add("Entities.jump", "has no effect in a jar of an earlier release; build the project again");
         }
 
         putPlaces(entities, places, slots, at, stride, false, writer);

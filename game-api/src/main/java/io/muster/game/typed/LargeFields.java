@@ -16,7 +16,7 @@ import java.util.RandomAccess;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/** Copies the values that only format 2 has, as {@link Fields} does the others. Only generated code calls it. */
+/** Copies maps, sets, entities and references, as {@link Fields} does the others. Only generated code calls it. */
 public final class LargeFields
 {
     private LargeFields()

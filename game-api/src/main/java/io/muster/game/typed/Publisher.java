@@ -65,7 +65,7 @@ final class Publisher
         needs = new int[players.length];
         partCounts = new int[isLarge ? players.length : 0];
         viewers = new Viewers(stage, isExact);
-        sightlines = new Sightlines(type.shape().state(), viewers, type.spectatorsSee());
+        sightlines = new Sightlines(type.shape().state(), viewers, type.spectatorsView());
         views = isLarge ? new SegmentViews(sightlines, slots, players.length) :
             new CopiedViews(sightlines, slots, players.length);
         parts = new DeltaParts(stage, slots);

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 
 /**
  * Limits a byte, a short, an int or a float in an {@link Input}, and any numbers in the arguments of a
- * {@link io.muster.game.service.Callable}. Both ends are included. With an {@link io.muster.game.Edition} it also
- * limits saved records, timers, results, notices and balance data.
+ * {@link io.muster.game.service.Callable}. Both ends are included. It also limits saved records, timers,
+ * results, notices and balance data.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ ElementType.FIELD, ElementType.PARAMETER })

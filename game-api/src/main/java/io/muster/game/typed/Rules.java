@@ -49,19 +49,23 @@ public @interface Rules
     int rewindTicks() default 0;
 
     /**
-     * The format of the state: 1 or 2, or 0 for the lower format that fits the declaration. Format 2 has more types and
-     * higher limits, and its clients can tell a hidden field from zero. The SDKs of release 0.3 read only format 1.
-     * A project with an {@link io.muster.game.Edition} has format 2.
+     * Has no effect.
+     *
+     * @hidden
      */
     int format() default 0;
 
     /** The entities with {@link Near} that spectators see. */
-    Spectators spectatorsSee() default Spectators.UNDECIDED;
+    Spectators spectatorsSee() default Spectators.NONE;
 
     /** The view of spectators. They never see fields with {@link SeenBy}, unless they follow a seat. */
     enum Spectators
     {
-        /** As {@link #NONE} with an edition. Otherwise as {@link #ALL}, with a warning of the compiler. */
+        /**
+         * The same as {@link #NONE}. Stored versions name it.
+         *
+         * @hidden
+         */
         UNDECIDED,
 
         ALL,

@@ -6,8 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Hides a field of the state. Other players and spectators are never sent it. In {@link Rules#format format} 2 they
- * can tell that; in format 1 they see zero, false or nothing.
+ * Hides a field of the state. Other players and spectators are never sent it. They can tell it from zero.
  */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.FIELD)

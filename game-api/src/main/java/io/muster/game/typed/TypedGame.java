@@ -2,6 +2,8 @@ package io.muster.game.typed;
 
 import io.muster.game.Game;
 import io.muster.game.Stage;
+import io.muster.game.old.OldInstanceRule;
+import io.muster.game.old.OldSampleForm;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.RunReader;
 import io.muster.game.typed.wire.RunWriter;
@@ -37,12 +39,6 @@ import java.util.stream.Stream;
  */
 public abstract class TypedGame<S> implements Game
 {
-    /** Below it, snapshots and outputs are those of 25af58f2, whose standbys and captures compare them. */
-    private static final int EXACT_LEVEL = 6;
-
-    /** Below it, snapshots are those of 93ca4c75, which copies views and most constants. */
-    private static final int VIEWS_LEVEL = 7;
-
     /** The bits of the byte that says what a snapshot has beyond the snapshot of 25af58f2, if anything. */
     private static final int VIEWERS = 1;
     private static final int OBJECTS = 2;
@@ -132,7 +128,7 @@ public abstract class TypedGame<S> implements Game
         final int number = type.writeEvent(event, message);
         if (number < 0)
         {
-            throw new IllegalArgumentException(event + " is of no class in the game, or in format 2 in its package");
+            throw new IllegalArgumentException(event + " is of no class in the game or in its package");
         }
 
         return number;
@@ -176,6 +172,9 @@ public abstract class TypedGame<S> implements Game
             throw new IllegalStateException("create a typed game with its generated type, which has the suffix Type");
         }
 
+        final OldSampleForm<S> form =
+            OldInstanceRule.SAMPLES_IN_FORMAT_1.holdsFor(newStage) ? OldSampleForm.of(state) : null;
+        type = form == null ? type : new OldSampleType<>(type, form);
         final GameShape shape = type.shape();
         stage = newStage;
         slots = new int[shape.state().slots()];
@@ -183,8 +182,8 @@ public abstract class TypedGame<S> implements Game
             .mapToInt((it) -> it.shape().slots()).max().orElse(0)];
         seenTicks = new int[stage.seatsMax()];
         history = new History(type.rewindTicks, slots.length);
-        isExact = shape.format() == 2 || stage.featureLevel() >= EXACT_LEVEL;
-        isLevel7 = stage.exactFeatureLevel() >= VIEWS_LEVEL;
+        isExact = shape.format() == 2 || !OldInstanceRule.TYPED_GAMES_OF_0_3.holdsFor(stage);
+        isLevel7 = !OldInstanceRule.SNAPSHOTS_OF_0_4.holdsFor(stage);
         if (isLevel7)
         {
             // The first instance finds the constants before it can fill a static cache.

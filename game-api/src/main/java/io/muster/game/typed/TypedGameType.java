@@ -2,7 +2,7 @@ package io.muster.game.typed;
 
 import io.muster.game.Game;
 import io.muster.game.GameType;
-import io.muster.game.runner.Editions;
+import io.muster.game.old.OldJarRule;
 import io.muster.game.runner.RestoreCheck;
 import io.muster.game.typed.wire.GameShape;
 
@@ -37,6 +37,12 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
         return shape;
     }
 
+    /** For the host: returns the declaration with which a game runs. */
+    public static GameShape shapeOf(final TypedGame<?> game)
+    {
+        return game.type.shape;
+    }
+
     @Override
     public final int inputBytesMax()
     {
@@ -53,12 +59,12 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
     }
 
     /**
-     * For the host: finds the constants of a game with the edition. The host calls this before any game or service of
-     * the jar can fill a static cache. Without the edition, classes must be initialized in the order of their use.
+     * For the host: finds the constants of the game. The host calls this before any game or service of the jar can fill
+     * a static cache.
      */
     public final void findConstants()
     {
-        if (used == null && Editions.of(getClass()) > 0 &&
+        if (used == null && !OldJarRule.LATE_CONSTANTS.holdsFor(getClass()) &&
             getClass().getGenericSuperclass() instanceof ParameterizedType base &&
             base.getActualTypeArguments()[0] instanceof Class<?> game)
         {
@@ -77,6 +83,12 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
     protected Rules.Spectators spectatorsSee()
     {
         return Rules.Spectators.UNDECIDED;
+    }
+
+    final Rules.Spectators spectatorsView()
+    {
+        final boolean isOld = OldJarRule.SPECTATORS_SEE_ALL.holdsFor(getClass());
+        return spectatorsSee() != Rules.Spectators.UNDECIDED || isOld ? spectatorsSee() : Rules.Spectators.NONE;
     }
 
     /** Returns the other classes in the package of the game whose constants a state may have. */

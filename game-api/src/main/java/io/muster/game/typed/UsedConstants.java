@@ -1,7 +1,8 @@
 package io.muster.game.typed;
 
 import io.muster.game.GameType;
-import io.muster.game.runner.Editions;
+import io.muster.game.old.OldJarRule;
+import io.muster.game.runner.JarIndex;
 import io.muster.game.typed.Constants.Name;
 
 import java.lang.reflect.Field;
@@ -29,7 +30,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The constants of a game from feature level 7 on: all that the classes of its project can name, at any depth.
+ * The constants of a game: all that the classes of its project can name, at any depth.
  * <p>
  * Each process must give an object the same name, whichever classes it has initialized so far. So the classes are found
  * in the game's class files, and are read before the first instance starts, while static caches are still empty. A
@@ -55,7 +56,7 @@ final class UsedConstants
     {
     }
 
-    /** False without the edition, where a collection that can change may be a cache, which differs by process. */
+    /** False in an old jar, where a collection that can change may be a cache, which differs by process. */
     final boolean entersAllMaps;
 
     private final Map<Object, Name> names = new IdentityHashMap<>();
@@ -69,8 +70,8 @@ final class UsedConstants
     UsedConstants(final Class<?> game, final List<Class<?>> holders)
     {
         this.game = game;
-        entersAllMaps = Editions.of(game) > 0;
-        listed = Set.copyOf(Editions.linesOf(game.getClassLoader(), Editions.CLASSES));
+        entersAllMaps = !OldJarRule.LATE_CONSTANTS.holdsFor(game);
+        listed = Set.copyOf(JarIndex.linesOf(game.getClassLoader(), JarIndex.CLASSES));
         final Deque<Named> due = new ArrayDeque<>();
         usedFields(holders).forEach((field) -> due.add(new Named(Constants.valueOf(field), Name.of(field), 0)));
         while (!due.isEmpty() && names.size() < OBJECTS_MAX)

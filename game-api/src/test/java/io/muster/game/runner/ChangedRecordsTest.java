@@ -100,7 +100,7 @@ class ChangedRecordsTest
 
     private static final String OWNED = "bag:[{kind:axe,s:9}],pets:[{id:1,s:7}]";
 
-    /** With the edition, without it, and as 0.4 has compiled the project. */
+    /** The project with today's rules (t), as an old jar (o), and as 0.4 has compiled it (r). */
     private static final Map<Character, ClassLoader> LOADERS = new HashMap<>();
 
     @TempDir
@@ -109,28 +109,28 @@ class ChangedRecordsTest
     @BeforeAll
     static void compile() throws IOException
     {
-        LOADERS.put('e', new CompiledProject(folder.resolve("e")).load(SOURCE + CompiledProject.EDITION));
-        LOADERS.put('n', new CompiledProject(folder.resolve("n")).load(SOURCE));
-        LOADERS.put('r', new CompiledProject(folder.resolve("r")).load(SOURCE));
-        Files.delete(folder.resolve("r/classes/" + Editions.CLASSES));
+        LOADERS.put('t', new CompiledProject(folder.resolve("t")).load(SOURCE));
+        LOADERS.put('o', new CompiledProject(folder.resolve("o")).loadAsOld(SOURCE));
+        LOADERS.put('r', new CompiledProject(folder.resolve("r")).loadAsOld(SOURCE));
+        Files.delete(folder.resolve("r/classes/" + JarIndex.CLASSES));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        en | Daily  | taken:true                       | claimed:true
-        en | Look   | worn:RED                         | worn:RUBY,n:0
-        e  | Look   | worn:GOLD,n:1                    | worn:PLAIN,n:1
-        nr | Look   | worn:GOLD,n:1                    | refused
-        e  | Skins  | all:[GOLD,RED],by:{GOLD:1,RED:2} | all:[RUBY],by:{RUBY:2}
-        en | Skins  | by:{RUBY:1,RED:2}                | refused
-        en | Speed  | speed:2,n:3                      | kmh:2.5,n:1.5
-        en | Speed  | speed:1.5,n:3                    | kmh:1.875,n:1.5
-        en | Speed  | speed:fast,n:3                   | refused
-        en | Twice  | a:2                              | b:4
-        en | Start  | gift:null                        | ''
-        en | Level  | n:10                             | n:10
-        en | Look   | n:1,rank:1,$version:2,$adds:1    | worn:PLAIN,n:1
-        en | Look   | n:1,rank:1,$version:2,$adds:2    | refused
+        to | Daily  | taken:true                       | claimed:true
+        to | Look   | worn:RED                         | worn:RUBY,n:0
+        t  | Look   | worn:GOLD,n:1                    | worn:PLAIN,n:1
+        or | Look   | worn:GOLD,n:1                    | refused
+        t  | Skins  | all:[GOLD,RED],by:{GOLD:1,RED:2} | all:[RUBY],by:{RUBY:2}
+        to | Skins  | by:{RUBY:1,RED:2}                | refused
+        to | Speed  | speed:2,n:3                      | kmh:2.5,n:1.5
+        to | Speed  | speed:1.5,n:3                    | kmh:1.875,n:1.5
+        to | Speed  | speed:fast,n:3                   | refused
+        to | Twice  | a:2                              | b:4
+        to | Start  | gift:null                        | ''
+        to | Level  | n:10                             | n:10
+        to | Look   | n:1,rank:1,$version:2,$adds:1    | worn:PLAIN,n:1
+        to | Look   | n:1,rank:1,$version:2,$adds:2    | refused
         """)
     void shouldReadADocument(final String projects, final String record, final String stored, final String expected)
     {
@@ -140,33 +140,33 @@ class ChangedRecordsTest
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        en|Bag|bag:[{kind:axe,s:9}]|bag:[{kind:bow},{kind:axe,n:2}]|bag:[{kind:bow,n:0},{kind:axe,n:2,s:9}]
-        en|Bag|bag:[{kind:axe,s:9}]|bag:[{kind:stick}]|bag:[{kind:stick,n:0}]
+        to|Bag|bag:[{kind:axe,s:9}]|bag:[{kind:bow},{kind:axe,n:2}]|bag:[{kind:bow,n:0},{kind:axe,n:2,s:9}]
+        to|Bag|bag:[{kind:axe,s:9}]|bag:[{kind:stick}]|bag:[{kind:stick,n:0}]
         r |Bag|bag:[{kind:axe,s:9}]|bag:[{kind:stick}]|bag:[{kind:stick,n:0,s:9}]
-        en|Bag|bag:[{kind:a,s:9}],hand:{kind:b}|bag:[{kind:b}],hand:{kind:a}|bag:[{kind:b,n:0}],hand:{kind:a,n:0,s:9}
-        en|Bag|hand:{kind:axe,s:9}|hand:{kind:stick}|bag:[],hand:{kind:stick,n:0}
-        e |Bag|bag:[{kind:axe,s:9},{kind:axe,s:1}]|bag:[{kind:axe}]|refused
-        n |Bag|bag:[{kind:axe,s:9},{kind:axe,s:1}]|bag:[{kind:axe}]|bag:[{kind:axe,n:0,s:9}]
-        e |Bag|bag:[{kind:axe,n:40,s:9}]|bag:[{kind:hatchet,n:40}]|refused
-        n |Bag|bag:[{kind:axe,n:40,s:9}]|bag:[{kind:hatchet,n:40}]|bag:[{kind:hatchet,n:40,s:9}]
-        e |Bag|bag:[{kind:axe,s:9}]|bag:[{kind:axe_gold,n:2}]|refused
-        en|Bag|bag:[],hand:{kind:axe},$version:2|bag:[]|bag:[],$version:2,hand:null
-        en|Pets|pets:[{id:1,s:9},{id:2,s:1}]|pets:[{id:2,name:Rex}]|pets:[{id:2,name:Rex,s:1}]
-        e |Look|worn:GOLD|n:2|worn:GOLD,n:2
-        e |Look|worn:GOLD|worn:RUBY|refused
-        en|Look||worn:RUBY|worn:RUBY,n:0,$formerly:{Skin.RUBY:[RED]}
-        e |Skins|all:[GOLD],by:{GOLD:1}|all:[PLAIN],by:{PLAIN:2}|all:[GOLD,PLAIN],by:{PLAIN:2,GOLD:1}
-        e |Quests|all:[{name:a,skin:GOLD}]|all:[{name:a}]|refused
-        en|Daily||claimed:true|taken:true
-        en|Named||name:Ann|name:Ann
-        en|Start||gift:null|$version:1,gift:null
-        n |Cents||all:[]|all:[],$version:2,$since:2
+        to|Bag|bag:[{kind:a,s:9}],hand:{kind:b}|bag:[{kind:b}],hand:{kind:a}|bag:[{kind:b,n:0}],hand:{kind:a,n:0,s:9}
+        to|Bag|hand:{kind:axe,s:9}|hand:{kind:stick}|bag:[],hand:{kind:stick,n:0}
+        t |Bag|bag:[{kind:axe,s:9},{kind:axe,s:1}]|bag:[{kind:axe}]|refused
+        o |Bag|bag:[{kind:axe,s:9},{kind:axe,s:1}]|bag:[{kind:axe}]|bag:[{kind:axe,n:0,s:9}]
+        t |Bag|bag:[{kind:axe,n:40,s:9}]|bag:[{kind:hatchet,n:40}]|refused
+        o |Bag|bag:[{kind:axe,n:40,s:9}]|bag:[{kind:hatchet,n:40}]|bag:[{kind:hatchet,n:40,s:9}]
+        t |Bag|bag:[{kind:axe,s:9}]|bag:[{kind:axe_gold,n:2}]|refused
+        to|Bag|bag:[],hand:{kind:axe},$version:2|bag:[]|bag:[],$version:2,hand:null
+        to|Pets|pets:[{id:1,s:9},{id:2,s:1}]|pets:[{id:2,name:Rex}]|pets:[{id:2,name:Rex,s:1}]
+        t |Look|worn:GOLD|n:2|worn:GOLD,n:2
+        t |Look|worn:GOLD|worn:RUBY|refused
+        to|Look||worn:RUBY|worn:RUBY,n:0,$formerly:{Skin.RUBY:[RED]}
+        t |Skins|all:[GOLD],by:{GOLD:1}|all:[PLAIN],by:{PLAIN:2}|all:[GOLD,PLAIN],by:{PLAIN:2,GOLD:1}
+        t |Quests|all:[{name:a,skin:GOLD}]|all:[{name:a}]|refused
+        to|Daily||claimed:true|taken:true
+        to|Named||name:Ann|name:Ann
+        to|Start||gift:null|$version:1,gift:null
+        o |Cents||all:[]|all:[],$version:2,$since:2
         r |Cents||all:[500]|all:[500],$version:2
-        e |Ranked|n:1,hotfix:5|n:2|n:2,rank:0,hotfix:5,$version:2,$adds:1
-        nr|Ranked||n:2|n:2,rank:0,$version:2
-        e |Speed|speed:2,n:3|kmh:2|kmh:2.0,n:0.0,$version:2,$since:2,$adds:1
-        e |Level||n:10|refused
-        n |Level||n:10|n:10
+        t |Ranked|n:1,hotfix:5|n:2|n:2,rank:0,hotfix:5,$version:2,$adds:1
+        or|Ranked||n:2|n:2,rank:0,$version:2
+        t |Speed|speed:2,n:3|kmh:2|kmh:2.0,n:0.0,$version:2,$since:2,$adds:1
+        t |Level||n:10|refused
+        o |Level||n:10|n:10
         """)
     void shouldSaveFromAGame(
         final String projects, final String record, final String stored, final String value, final String expected)
@@ -183,24 +183,24 @@ class ChangedRecordsTest
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        en | shop.buy   | count:99            | 99
-        en | shop.buy   | count:1073741824    | ARGUMENTS_INVALID count must be from 1 to 99
-        en | store.get  | n:5                 | 5
-        en | shop.order | lines:[{n:0}]       | ARGUMENTS_INVALID lines[0].n must be from 1 to 9
-        en | shop.order | lines:[{n:1},{n:1}] | ARGUMENTS_INVALID lines must have at most 1 elements
-        en | shop.order | lines:[],note:abc   | ARGUMENTS_INVALID note must have at most 2 bytes
-        en | shop.tag   | by:{abcd:1}         | ARGUMENTS_INVALID a key of by must have at most 3 bytes
-        en | shop.tag   | by:{a:1.5}          | ARGUMENTS_INVALID by.a must be from 0 to 1
-        e  | shop.line  | n:10                | CALL_FAILED
-        n  | shop.line  | n:10                | {"n":10}
-        e  | shop.ids   | id:9007199254740993 | ["9007199254740993",7]
-        n  | shop.ids   | id:9007199254740993 | [9007199254740993,7]
-        e  | shop.give  | id:9007199254740993 | Gift{"no":"9007199254740993","id":"9007199254740993"} Ripe {"count":2}
-        en | Ripe       | count:3             | grown3
-        en | Pay        | count:3             | CALL_FAILED
+        to | shop.buy   | count:99            | 99
+        to | shop.buy   | count:1073741824    | ARGUMENTS_INVALID count must be from 1 to 99
+        to | store.get  | n:5                 | 5
+        to | shop.order | lines:[{n:0}]       | ARGUMENTS_INVALID lines[0].n must be from 1 to 9
+        to | shop.order | lines:[{n:1},{n:1}] | ARGUMENTS_INVALID lines must have at most 1 elements
+        to | shop.order | lines:[],note:abc   | ARGUMENTS_INVALID note must have at most 2 bytes
+        to | shop.tag   | by:{abcd:1}         | ARGUMENTS_INVALID a key of by must have at most 3 bytes
+        to | shop.tag   | by:{a:1.5}          | ARGUMENTS_INVALID by.a must be from 0 to 1
+        t  | shop.line  | n:10                | CALL_FAILED
+        o  | shop.line  | n:10                | {"n":10}
+        t  | shop.ids   | id:9007199254740993 | ["9007199254740993",7]
+        o  | shop.ids   | id:9007199254740993 | [9007199254740993,7]
+        t  | shop.give  | id:9007199254740993 | Gift{"no":"9007199254740993","id":"9007199254740993"} Ripe {"count":2}
+        to | Ripe       | count:3             | grown3
+        to | Pay        | count:3             | CALL_FAILED
         r  | Pay        | count:3             | paid0
-        e  | Pay        | amount:3,gems:1     | CALL_FAILED
-        n  | Pay        | amount:3,gems:1     | paid3
+        t  | Pay        | amount:3,gems:1     | CALL_FAILED
+        o  | Pay        | amount:3,gems:1     | paid3
         """)
     void shouldRunACall(final String projects, final String name, final String arguments, final String expected)
     {
@@ -212,17 +212,17 @@ class ChangedRecordsTest
     {
         assertEquals("main" + json("bag:[{kind:axe,n:0,s:1}],$version:1") + " main" +
             json("all:[{kind:axe,n:0,s:9}],$version:1"),
-            run('e', "shop.stash", "", "bag:[{kind:axe,s:9},{kind:axe,s:1}]"));
+            run('t', "shop.stash", "", "bag:[{kind:axe,s:9},{kind:axe,s:1}]"));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        en | same      | all:[{kind:axe,n:0,s:9}]
-        en | copyLast  | all:[{kind:axe,n:2,s:9}]
-        en | second    | all:[{kind:axe,n:2}]
-        e  | copyFirst | DOCUMENT_UNREADABLE
-        e  | id        | DOCUMENT_UNREADABLE
-        n  | id        | pets:[{id:1,name:Rex,s:7}]
+        to | same      | all:[{kind:axe,n:0,s:9}]
+        to | copyLast  | all:[{kind:axe,n:2,s:9}]
+        to | second    | all:[{kind:axe,n:2}]
+        t  | copyFirst | DOCUMENT_UNREADABLE
+        t  | id        | DOCUMENT_UNREADABLE
+        o  | id        | pets:[{id:1,name:Rex,s:7}]
         """)
     void shouldFollowAnItemThatACallMoves(final String projects, final String how, final String expected)
     {
@@ -239,7 +239,7 @@ class ChangedRecordsTest
         """)
     void shouldFollowAnItemThatAGameMoves(final String how, final String collection, final String expected)
     {
-        forEach("en", expected, (loader) ->
+        forEach("to", expected, (loader) ->
         {
             final Rehearsal game = new Rehearsal((GameType)Reflection.call(
                 () -> Reflection.constructorOf(classOf(loader, "CampType")).newInstance()), 1);
@@ -253,9 +253,9 @@ class ChangedRecordsTest
     @Test
     void shouldKeepTheOldestNameOfACollectionAndAJobAndOfferEachNameOfAMethod()
     {
-        final ServiceSet services = ServiceSet.of(classOf(LOADERS.get('e'), "Shop"));
+        final ServiceSet services = ServiceSet.of(classOf(LOADERS.get('t'), "Shop"));
 
-        assertEquals("old-box", SavedDocuments.collectionOf(classOf(LOADERS.get('e'), "Box")));
+        assertEquals("old-box", SavedDocuments.collectionOf(classOf(LOADERS.get('t'), "Box")));
         assertEquals(List.of("shop.buy", "shop.get", "store.buy", "store.get", "store.sweep"), services.offered()
             .stream().filter((it) -> it.label().matches("shop.(buy|clean)")).map(ServiceMethod::name).toList());
     }
@@ -263,8 +263,8 @@ class ChangedRecordsTest
     @Test
     void shouldReadRenamedBalanceDataWithinItsLimits() throws IOException
     {
-        final List<Class<?>> prices = List.of(classOf(LOADERS.get('e'), "Prices"));
-        final Path file = Files.createDirectories(folder.resolve("e/classes/muster/config")).resolve("costs.json");
+        final List<Class<?>> prices = List.of(classOf(LOADERS.get('t'), "Prices"));
+        final Path file = Files.createDirectories(folder.resolve("t/classes/muster/config")).resolve("costs.json");
         for (final String wrong : List.of("cost:10", "cost:1,price:2"))
         {
             Files.writeString(file, json(wrong + ",skin:RED,id:1"));

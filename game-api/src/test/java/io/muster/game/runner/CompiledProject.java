@@ -2,6 +2,7 @@ package io.muster.game.runner;
 
 import io.muster.game.Document;
 import io.muster.game.Saved;
+import io.muster.game.old.JarMark;
 import io.muster.game.typed.processor.RulesCompiler;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -25,8 +26,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** A project that a test compiles from texts. Its classes are in the unnamed package. */
 public record CompiledProject(Path folder)
 {
-    public static final String EDITION = " @Edition(1) class Project { }";
-
     private static final String IMPORTS =
         "import io.muster.game.*; import io.muster.game.service.*; import io.muster.game.typed.*; import java.util.*; ";
 
@@ -60,6 +59,33 @@ public record CompiledProject(Path folder)
     public ClassLoader loader() throws IOException
     {
         return new URLClassLoader(new URL[]{ folder.resolve("classes").toUri().toURL() }, getClass().getClassLoader());
+    }
+
+    /** Compiles a source, and returns a loader like that of a jar without the mark. */
+    public ClassLoader loadAsOld(final String source) throws IOException
+    {
+        load(source);
+        return new OldLoader(folder.resolve("classes").toUri().toURL());
+    }
+
+    private static final class OldLoader extends URLClassLoader implements JarMark.Loader
+    {
+        OldLoader(final URL classes)
+        {
+            super(new URL[]{ classes }, CompiledProject.class.getClassLoader());
+        }
+
+        @Override
+        public boolean isOld()
+        {
+            return true;
+        }
+
+        @Override
+        public boolean lists(final String className)
+        {
+            return JarIndex.linesOf(this, JarIndex.CLASSES).contains(className);
+        }
     }
 
     static Class<?> classOf(final ClassLoader loader, final String name)

@@ -95,7 +95,7 @@ class ConfigFilesTest
     }
 
     @Test
-    void shouldKeepTheValuesOfAStoredVersionThatTheEditionRefuses()
+    void shouldKeepTheValuesOfAStoredVersionWithLeadingZeros()
     {
         record Levels(List<Integer> levels)
         {
@@ -104,9 +104,9 @@ class ConfigFilesTest
         final String json = "{\"levels\": [1,000, 2,500]}";
 
         assertEquals(new Levels(List.of(1, 0, 2, 500)),
-            new ConfigReader(JsonText.of("a.json", json), 0).readFile(Levels.class));
+            new ConfigReader(JsonText.of("a.json", json), false).readFile(Levels.class));
         assertTrue(assertThrows(IllegalArgumentException.class,
-            () -> new ConfigReader(JsonText.of("a.json", json), 1).readFile(Levels.class))
+            () -> new ConfigReader(JsonText.of("a.json", json), true).readFile(Levels.class))
             .getMessage().startsWith("a.json:1: 000 is no number of JSON"));
     }
 
@@ -186,6 +186,6 @@ class ConfigFilesTest
 
     private static ShopPrices read(final String json)
     {
-        return (ShopPrices)new ConfigReader(JsonText.of("prices.json", json), 1).readFile(ShopPrices.class);
+        return (ShopPrices)new ConfigReader(JsonText.of("prices.json", json), true).readFile(ShopPrices.class);
     }
 }

@@ -20,18 +20,17 @@ class MalformedWelcomeTest
         """;
 
     @Test
-    void shouldHoldUpCallsOnlyWithTheEdition(@TempDir final Path folder) throws IOException
+    void shouldHoldUpCallsUnlessTheJarIsOld(@TempDir final Path folder) throws IOException
     {
-        assertEquals("0", call(folder.resolve("plain"), SOURCE));
+        assertEquals("0", call(new CompiledProject(folder.resolve("old")).loadAsOld(SOURCE)));
 
         final String message = assertThrows(IllegalStateException.class,
-            () -> call(folder.resolve("edition"), SOURCE + CompiledProject.EDITION)).getMessage();
+            () -> call(new CompiledProject(folder.resolve("new")).load(SOURCE))).getMessage();
         assertTrue(message.startsWith("WRITE_MALFORMED in shop.welcome"), message);
     }
 
-    private static String call(final Path folder, final String source) throws IOException
+    private static String call(final ClassLoader project)
     {
-        return new ServiceRehearsal(CompiledProject.classOf(new CompiledProject(folder).load(source), "Shop"))
-            .call(7, "shop.coins", "{}");
+        return new ServiceRehearsal(CompiledProject.classOf(project, "Shop")).call(7, "shop.coins", "{}");
     }
 }

@@ -44,7 +44,7 @@ class MigrationPropertyTest
         final List<List<GeneratedRelease>> histories = IntStream.range(0, SEEDS)
             .mapToObj((seed) -> GeneratedRelease.historyOf("S" + seed, new Random(seed))).toList();
         final ClassLoader loader = new CompiledProject(folder).load(histories.stream().flatMap(List::stream)
-            .map(GeneratedRelease::source).collect(Collectors.joining()) + CompiledProject.EDITION);
+            .map(GeneratedRelease::source).collect(Collectors.joining()));
 
         final int written = IntStream.range(0, SEEDS * PLAYERS)
             .map((player) -> play(histories.get(player / PLAYERS), loader, new Random(player))).sum();

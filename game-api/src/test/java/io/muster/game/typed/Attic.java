@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** A game of format 1 whose test puts any value into its state. */
+/** A game whose test puts any value into its state. */
 @Rules(name = "attic", seatsMax = 1)
 public final class Attic extends TypedGame<Attic.Things>
 {
@@ -83,7 +83,7 @@ public final class Attic extends TypedGame<Attic.Things>
     }
 
     /** A game with a physics world in its state. */
-    @Rules(name = "crates", seatsMax = 1, format = 2)
+    @Rules(name = "crates", seatsMax = 1)
     public static final class Crates extends TypedGame<Crates.Depot>
     {
         static final class Crate

@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 class BalanceDataTest
 {
-    @Rules(name = "smith", seatsMax = 1, format = 2)
+    @Rules(name = "smith", seatsMax = 1)
     static final class Smith extends TypedGame<Smith.Forge>
     {
         @Config
@@ -42,7 +42,7 @@ class BalanceDataTest
         }
     }
 
-    @Rules(name = "squire", seatsMax = 1, format = 1)
+    @Rules(name = "squire", seatsMax = 1)
     static final class Squire extends TypedGame<Squire.Belt>
     {
         static final class Belt

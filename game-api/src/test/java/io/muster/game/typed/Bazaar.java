@@ -12,7 +12,7 @@ import static io.muster.game.typed.SeenBy.Audience.OWNER;
 import static io.muster.game.typed.SeenBy.Audience.TEAM;
 
 /** A game with every type and every view, whose state changes at random. */
-@Rules(name = "bazaar", seatsMax = 4, spectatorsMax = 1, rewindTicks = 5, format = 1,
+@Rules(name = "bazaar", seatsMax = 4, spectatorsMax = 1, rewindTicks = 5,
     spectatorsSee = Rules.Spectators.ALL)
 final class Bazaar extends TypedGame<Bazaar.World>
 {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.IntUnaryOperator;
 
 /** A game that survives a move until one of its inputs makes a common mistake. */
-@Rules(name = "cellar", seatsMax = 2, format = 2)
+@Rules(name = "cellar", seatsMax = 2)
 public final class Cellar extends TypedGame<Cellar.Nest> implements AfterRestore
 {
     transient int[] traps = new int[1];

@@ -14,8 +14,8 @@ import java.util.Set;
 import static io.muster.game.typed.SeenBy.Audience.OWNER;
 import static io.muster.game.typed.SeenBy.Audience.TEAM;
 
-/** A game with the types that only format 2 has. The test changes its state. */
-@Rules(name = "keep", seatsMax = 3, spectatorsMax = 2, ticksPerSecond = 2, rewindTicks = 2, format = 2,
+/** A game with maps, sets, references and sealed types. The test changes its state. */
+@Rules(name = "keep", seatsMax = 3, spectatorsMax = 2, ticksPerSecond = 2, rewindTicks = 2,
     spectatorsSee = Rules.Spectators.NEAR)
 final class Keep extends TypedGame<Keep.Yard>
 {

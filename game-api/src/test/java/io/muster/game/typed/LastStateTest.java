@@ -2,15 +2,16 @@ package io.muster.game.typed;
 
 import io.muster.game.Rehearsal;
 import io.muster.game.Stage;
+import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.Mirror;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** A user whose seat ends gets the state of that moment, also with a client that has just restarted. */
 class LastStateTest
@@ -49,8 +50,10 @@ class LastStateTest
         stage.releaseSeat(0);
 
         final Map<String, Object> seen = restartedClientOf(0).state();
-        assertEquals(List.of(77, 0), List.of(seen.get("clock"), seen.get("secret")));
-        assertEquals(List.of(2, 0), Stream.of(0, 1).map((seat) -> handOf(seen, seat).size()).toList());
+        assertEquals(77, seen.get("clock"));
+        assertNull(seen.get("secret"));
+        assertEquals(2, handOf(seen, 0).size());
+        assertNull(handOf(seen, 1));
     }
 
     @Test
@@ -61,13 +64,13 @@ class LastStateTest
         stage.releaseSpectator(0, "");
 
         assertEquals(77, test.seenBySpectator(0).get("clock"));
-        assertEquals(List.of(), handOf(test.seenBySpectator(0), 0));
+        assertNull(handOf(test.seenBySpectator(0), 0));
     }
 
     private Mirror restartedClientOf(final int seat)
     {
         final Mirror mirror = new Mirror();
-        IntStream.range(0, Stage.STATE_KEYS_MAX).filter((key) -> rehearsal.stateOf(seat, key) != null)
+        IntStream.range(0, GameShape.KEYS_MAX).filter((key) -> rehearsal.stateOf(seat, key) != null)
             .forEach((key) -> mirror.onState(key, rehearsal.stateOf(seat, key)));
         return mirror;
     }

@@ -2,11 +2,10 @@ package io.muster.game.typed;
 
 import io.muster.game.Player;
 import io.muster.game.Rehearsal;
-import io.muster.game.Stage;
+import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.Mirror;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,13 +38,16 @@ class MirrorPropertyTest
     private Rehearsal rehearsal;
     private Random random;
     private int checks;
+    /** True for the type of an old jar, whose hidden fields are zero. */
+    private boolean showsZeros;
 
     @ParameterizedTest
-    @CsvSource({ "bazaar, 1", "bazaar, 2", "bazaar, 3", "race, 1", "race, 2", "race, 3", "race, 4", "race, 5" })
+    @CsvSource({ "bazaar, 1", "bazaar, 2", "bazaar, 3", "race, 1", "race, 2", "race, 3", "race, 4", "race, 5",
+        "old bazaar, 1", "old bazaar, 2", "old bazaar, 3" })
     void shouldShowEachSeatItsView(final String game, final long seed)
     {
         random = new Random(seed);
-        rehearsal = new Rehearsal(game.equals("race") ? new RaceType() : new BazaarType(), seed);
+        rehearsal = new Rehearsal(typeOf(game), seed);
         for (int tick = 1; tick <= TICKS; tick++)
         {
             IntStream.range(0, SEATS).forEach(this::act);
@@ -58,17 +60,30 @@ class MirrorPropertyTest
         assertTrue(checks > TICKS, checks + " states were checked");
     }
 
-    @Test
-    void shouldShowASpectatorAllThatIsNotPrivate()
+    @ParameterizedTest
+    @CsvSource({ "bazaar", "old bazaar" })
+    void shouldShowASpectatorAllThatIsNotPrivate(final String game)
     {
-        rehearsal = new Rehearsal(new BazaarType(), 1);
+        final TypedGameType<?, ?> type = typeOf(game);
+        rehearsal = new Rehearsal(type, 1);
         rehearsal.join(0, "ann");
         rehearsal.ticks(5);
         rehearsal.spectate(0, "eve");
         rehearsal.ticks(30);
 
         assertEquals(viewOf(((TypedGame<?>)rehearsal.game()).fields(), -1),
-            new TypedRehearsal<>(new BazaarType(), rehearsal).seenBySpectator(0));
+            new TypedRehearsal<>(type, rehearsal).seenBySpectator(0));
+    }
+
+    private TypedGameType<?, ?> typeOf(final String game)
+    {
+        showsZeros = game.startsWith("old");
+        return switch (game)
+        {
+            case "race" -> new RaceType();
+            case "bazaar" -> new BazaarType();
+            default -> OldTypes.<Bazaar, Bazaar.World>of(Bazaar.class);
+        };
     }
 
     private void act(final int seat)
@@ -127,7 +142,7 @@ class MirrorPropertyTest
 
     private void receive(final int seat, final double share)
     {
-        final List<Integer> keys = new ArrayList<>(IntStream.range(0, Stage.STATE_KEYS_MAX).boxed().toList());
+        final List<Integer> keys = new ArrayList<>(IntStream.range(0, GameShape.KEYS_MAX).boxed().toList());
         Collections.shuffle(keys, random);
         for (final int key : keys)
         {
@@ -157,16 +172,16 @@ class MirrorPropertyTest
     }
 
     /** Applies the views of {@link Bazaar} by its own means. @param seat -1 for a spectator. */
-    private static Map<String, Object> viewOf(final Map<String, Object> whole, final int seat)
+    private Map<String, Object> viewOf(final Map<String, Object> whole, final int seat)
     {
         final Map<String, Object> view = new HashMap<>(whole);
-        view.replace("secret", 0);
+        hideUnless(false, view, "secret", 0);
         final Map<Object, Object> traders = new HashMap<>();
         ((Map<?, ?>)whole.getOrDefault("traders", Map.of())).forEach((id, fields) ->
         {
             final Map<Object, Object> trader = new HashMap<>((Map<?, ?>)fields);
-            trader.replace("hand", id.equals(seat) ? trader.get("hand") : List.of());
-            trader.replace("gold", seat >= 0 && (int)id / 2 == seat / 2 ? trader.get("gold") : 0L);
+            hideUnless(id.equals(seat), trader, "hand", List.of());
+            hideUnless(seat >= 0 && (int)id / 2 == seat / 2, trader, "gold", 0L);
             traders.put(id, trader);
         });
         view.replace("traders", traders);
@@ -175,5 +190,13 @@ class MirrorPropertyTest
             Math.abs(Math.floorDiv((int)((Map<?, ?>)it).get("x"), Bazaar.CELL) - 2 * seat) > 1));
         view.replace("stalls", stalls);
         return view;
+    }
+
+    private <K> void hideUnless(final boolean isSeen, final Map<K, Object> fields, final K name, final Object zero)
+    {
+        if (!isSeen)
+        {
+            fields.computeIfPresent(name, (same, value) -> showsZeros ? zero : null);
+        }
     }
 }

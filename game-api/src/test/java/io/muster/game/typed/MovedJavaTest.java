@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -150,57 +151,24 @@ class MovedJavaTest
         IntStream.range(0, copy.size()).forEach((i) -> assertSame(Attic.named().get(i), copy.get(i), "at " + i));
     }
 
-    @Test
-    void shouldCopyFromACacheThatEarlierInstancesHaveFilled()
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void shouldKeepConstantsAndLiteralsInFieldsWithSlots(final boolean isOld)
     {
-        Pantry.CACHE.put("forest", new int[]{ 1 });
-        final TypedRehearsal<Pantry.Shelf> pantry = new TypedRehearsal<>(new PantryType(), 1);
-        pantry.state().anything = List.of(Pantry.CACHE.get("forest"), Pantry.JARS.get("honey"));
-        final byte[] snapshot = pantry.rehearsal().snapshot();
-
-        Pantry.CACHE.clear();
-        Pantry.CACHE.put("desert", new int[]{ 2 });
-        final TypedRehearsal<Pantry.Shelf> elsewhere = new TypedRehearsal<>(new PantryType(), 1);
-        elsewhere.rehearsal().game().restore(new UnsafeBuffer(snapshot), 0, snapshot.length);
-        Pantry.CACHE.clear();
-
-        final List<?> copy = (List<?>)elsewhere.state().anything;
-        assertArrayEquals(new int[]{ 1 }, (int[])copy.get(0));
-        assertSame(Pantry.JARS.get("honey"), copy.get(1));
-    }
-
-    @Test
-    void shouldCopyAnArrayOfAStaticListAndNameAListWhoseObjectIsMissing()
-    {
-        Pantry.PATHS.add(new int[]{ 1 });
-        Pantry.OPENED.add(new Pantry.Jar());
-        final TypedRehearsal<Pantry.Shelf> pantry = new TypedRehearsal<>(new PantryType(), 1);
-        pantry.state().anything = new Object[]{ Pantry.PATHS.get(0), Pantry.OPENED.get(0) };
-        final byte[] snapshot = pantry.rehearsal().snapshot();
-
-        Pantry.PATHS.set(0, new int[]{ 2 });
-        Pantry.OPENED.clear();
-        final TypedRehearsal<Pantry.Shelf> elsewhere = new TypedRehearsal<>(new PantryType(), 1);
-        elsewhere.rehearsal().game().restore(new UnsafeBuffer(snapshot), 0, snapshot.length);
-
-        assertArrayEquals(new int[]{ 1 }, (int[])((Object[])elsewhere.state().anything)[0]);
-        assertTrue(Warnings.has("Pantry.OPENED"));
-        assertFalse(Warnings.has("Pantry.JARS"));
-    }
-
-    @Test
-    void shouldKeepConstantsAndLiteralsInFieldsWithSlots()
-    {
-        final TypedRehearsal<Attic.Compass.Needle> compass = new TypedRehearsal<>(new CompassType(), 1);
-        final TypedRehearsal<Attic.Sign.Board> sign = new TypedRehearsal<>(new SignType(), 1);
+        final TypedGameType<Attic.Compass, Attic.Compass.Needle> compassType =
+            isOld ? OldTypes.of(Attic.Compass.class) : new CompassType();
+        final TypedGameType<Attic.Sign, Attic.Sign.Board> signType =
+            isOld ? OldTypes.of(Attic.Sign.class) : new SignType();
+        final TypedRehearsal<Attic.Compass.Needle> compass = new TypedRehearsal<>(compassType, 1);
+        final TypedRehearsal<Attic.Sign.Board> sign = new TypedRehearsal<>(signType, 1);
         compass.state().heading = Attic.SOUTH;
         sign.state().text = "open";
 
-        assertSame(Attic.SOUTH, restored(compass, new CompassType()).state().heading);
-        assertSame(Attic.NORTH, restored(compass, new CompassType()).state().home);
-        assertSame("open", restored(sign, new SignType()).state().text);
+        assertSame(Attic.SOUTH, restored(compass, compassType).state().heading);
+        assertSame(Attic.NORTH, restored(compass, compassType).state().home);
+        assertSame("open", restored(sign, signType).state().text);
         sign.state().at = Attic.ORIGIN;
-        assertSame(Attic.ORIGIN, restored(sign, new SignType()).state().at);
+        assertSame(Attic.ORIGIN, restored(sign, signType).state().at);
     }
 
     @Test

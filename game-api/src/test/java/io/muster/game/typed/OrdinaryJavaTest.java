@@ -42,7 +42,7 @@ class OrdinaryJavaTest
 {
     private static final String NAME = "\u0416".repeat(15);
 
-    private final TypedRehearsal<Dungeon.Level> test = new TypedRehearsal<>(new DungeonType(), 1);
+    private final TypedRehearsal<Dungeon.Level> test = new TypedRehearsal<>(dungeon(), 1);
     private final Dungeon.Level level = test.state();
     private final TypedRehearsal<Dungeon.Vault.Secrets> vault = new TypedRehearsal<>(new VaultType(), 1);
 
@@ -334,7 +334,7 @@ class OrdinaryJavaTest
 
     private Dungeon.Level restored()
     {
-        return restored(test, new DungeonType());
+        return restored(test, dungeon());
     }
 
     /** A standby has the same snapshot as its primary. */
@@ -343,5 +343,10 @@ class OrdinaryJavaTest
         final TypedRehearsal<S> copy = new TypedRehearsal<>(type, original.rehearsal().restored());
         assertArrayEquals(original.rehearsal().snapshot(), copy.rehearsal().snapshot());
         return copy.state();
+    }
+
+    TypedGameType<Dungeon, Dungeon.Level> dungeon()
+    {
+        return new DungeonType();
     }
 }

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** A snapshot has the fields of a generator in the state, so saved games depend on those fields. */
 class OwnRandomTest
 {
-    @Rules(name = "shuffler", seatsMax = 1, format = 2)
+    @Rules(name = "shuffler", seatsMax = 1)
     static final class Shuffler extends TypedGame<Shuffler.Deck>
     {
         static final class Deck

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A game without the edition whose static collections are caches and a registry. */
+/** A game whose static collections are caches and a registry. */
 @Rules(name = "pantry", seatsMax = 1)
 public final class Pantry extends TypedGame<Pantry.Shelf>
 {

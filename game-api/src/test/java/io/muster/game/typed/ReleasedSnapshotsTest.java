@@ -11,10 +11,10 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.net.URL;
-import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,6 +22,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -31,10 +32,9 @@ import java.util.function.UnaryOperator;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-/** An instance of feature level 6 may have its standby on a node of 93ca4c75, which compares their snapshots. */
+/** A capture of 93ca4c75 has the snapshots of its instances, and a replay compares them. */
 class ReleasedSnapshotsTest
 {
     /** Returns the snapshot of a state that level 7 writes otherwise: of a new state, or of one that it restores. */
@@ -43,7 +43,7 @@ class ReleasedSnapshotsTest
         @Override
         public byte[] apply(final byte[] toRestore)
         {
-            final GameRunner runner = startAtLevel6(new AtticType());
+            final GameRunner runner = startAtLevel6(OldTypes.of(Attic.class));
             final Map<Attic.Cell, Integer> cells = new HashMap<>(4, 2);
             cells.putAll(Map.of(new Attic.Cell(2, 1), 1, new Attic.Cell(1, 32), 2));
             ((Attic)runner.game()).state.anything = new Object[]{ Attic.NORTH, Attic.SOUTH, Attic.ORIGIN, Attic.TITLE,
@@ -65,6 +65,7 @@ class ReleasedSnapshotsTest
             final GameRunner runner = new GameRunner(
                 new GameSetup(type, new AttributeSchema(type), 1, 1, GameParameters.NONE), type.newGame(), listener);
             runner.stage().random().useKey(new UnsafeBuffer(new byte[GameRandom.KEY_BYTES]));
+            runner.setRules(0);
             runner.init();
             return runner;
         }
@@ -82,31 +83,14 @@ class ReleasedSnapshotsTest
     }
 
     @Test
-    @SuppressWarnings("unchecked")
-    void shouldWriteAndReadTheBytesOfTheRelease() throws Exception
+    void shouldWriteAndReadTheBytesOfTheRelease() throws IOException
     {
-        // The games of the tests are in the package of the API, so their types list classes that the release lacks.
-        final URL[] urls = { Path.of("releases/93ca4c75/muster-game-api.jar").toUri().toURL(),
-            getClass().getProtectionDomain().getCodeSource().getLocation(),
-            TypedGame.class.getProtectionDomain().getCodeSource().getLocation() };
-        try (URLClassLoader release = new URLClassLoader(urls, getClass().getClassLoader())
-        {
-            @Override
-            protected Class<?> loadClass(final String name, final boolean resolve) throws ClassNotFoundException
-            {
-                final boolean isOwn = findResource(name.replace('.', '/') + ".class") != null;
-                return isOwn && findLoadedClass(name) == null ? findClass(name) : super.loadClass(name, resolve);
-            }
-        })
-        {
-            final UnaryOperator<byte[]> released =
-                (UnaryOperator<byte[]>)release.loadClass(OddState.class.getName()).getConstructor().newInstance();
-            final byte[] snapshot = released.apply(null);
+        // The release has written the first snapshot of a new state, and the second after it had restored the first.
+        final List<byte[]> released = Files.readAllLines(Path.of("src/test/resources/format-1/attic-of-93ca4c75.txt"))
+            .stream().map(HexFormat.of()::parseHex).toList();
 
-            assertNotSame(TypedGame.class, release.loadClass(TypedGame.class.getName()));
-            assertArrayEquals(snapshot, new OddState().apply(null));
-            assertArrayEquals(released.apply(snapshot), new OddState().apply(snapshot));
-        }
+        assertArrayEquals(released.get(0), new OddState().apply(null));
+        assertArrayEquals(released.get(1), new OddState().apply(released.get(0)));
     }
 
     @Test
@@ -116,10 +100,10 @@ class ReleasedSnapshotsTest
         final List<Integer> unchanged = Attic.NORTH.subList(0, 2);
         for (final int[] heading : Arrays.asList(new int[1], null))
         {
-            final GameRunner primary = OddState.startAtLevel6(new CompassType());
+            final GameRunner primary = OddState.startAtLevel6(OldTypes.of(Attic.Compass.class));
             ((Attic.Compass)primary.game()).state.heading = heading;
             final byte[] snapshot = OddState.snapshotOf(primary);
-            final GameRunner standby = OddState.startAtLevel6(new CompassType());
+            final GameRunner standby = OddState.startAtLevel6(OldTypes.of(Attic.Compass.class));
 
             standby.restore(new UnsafeBuffer(snapshot), 0, snapshot.length);
 

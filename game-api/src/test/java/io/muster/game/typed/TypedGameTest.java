@@ -2,7 +2,6 @@ package io.muster.game.typed;
 
 import io.muster.game.Player;
 import io.muster.game.Rehearsal;
-import io.muster.game.Stage;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.Mirror;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -19,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 class TypedGameTest
 {
@@ -48,10 +48,10 @@ class TypedGameTest
         final Map<?, ?> own = traderSeenBy(0);
         assertEquals("p\u00e90", own.get("name"));
         assertEquals(2, ((List<?>)own.get("hand")).size());
-        assertEquals(List.of(), traderSeenBy(1).get("hand"));
+        assertNull(traderSeenBy(1).get("hand"));
         assertEquals(own.get("gold"), traderSeenBy(1).get("gold"));
-        assertEquals(0L, traderSeenBy(2).get("gold"));
-        assertEquals(0, test.seenBy(0).get("secret"));
+        assertNull(traderSeenBy(2).get("gold"));
+        assertNull(test.seenBy(0).get("secret"));
     }
 
     private Map<?, ?> traderSeenBy(final int seat)
@@ -114,7 +114,7 @@ class TypedGameTest
     {
         rehearsal.ticks(19);
         final Mirror mirror = new Mirror();
-        IntStream.range(0, Stage.STATE_KEYS_MAX).filter((key) -> rehearsal.stateOf(0, key) != null)
+        IntStream.range(0, GameShape.KEYS_MAX).filter((key) -> rehearsal.stateOf(0, key) != null)
             .forEach((key) -> mirror.onState(key, rehearsal.stateOf(0, key)));
         final TypedRehearsal<Bazaar.World> restored = new TypedRehearsal<>(new BazaarType(), rehearsal.restored());
         restored.rehearsal().input(0, mirror.input("shoot", Map.of(), ticksBehind));
@@ -129,12 +129,12 @@ class TypedGameTest
         final TypedRehearsal<Race.Track> race = new TypedRehearsal<>(new RaceType(), 1);
         IntStream.range(0, 16).forEach((seat) -> race.rehearsal().join(seat, "p" + seat));
         race.tick();
-        final int wholeBytes = race.rehearsal().stateOf(0, GameShape.FIRST_PART_KEY).capacity();
+        final int wholeBytes = race.rehearsal().stateOf(0, GameShape.FIRST_LARGE_PART_KEY).capacity();
         race.input(0, "move", Map.of("dx", 1));
         race.tick();
 
-        assertEquals(3 + 3 + 4, race.rehearsal().stateOf(0, GameShape.FIRST_PART_KEY).capacity());
-        assertEquals(3 + 16 * 3, wholeBytes);
+        assertEquals(3 + 3 + 4, race.rehearsal().stateOf(0, GameShape.FIRST_LARGE_PART_KEY).capacity());
+        assertEquals(82, wholeBytes);
         assertEquals(race.seenBy(15), race.seenBy(0));
     }
 }

@@ -4,7 +4,7 @@ import io.muster.codecs.Keyword;
 import io.muster.game.DocumentCollection;
 import io.muster.game.Game;
 import io.muster.game.GameType;
-import io.muster.game.runner.Editions;
+import io.muster.game.old.JarMark;
 import io.muster.node.version.PageContent;
 import io.muster.node.version.PageIndex;
 import io.muster.node.version.ZipFiles;
@@ -54,10 +54,10 @@ public final class EngineType implements GameType
             .<GameType>map((file) -> new EngineType(file, version, builds, loader)).toList();
     }
 
-    /** Returns the edition of any game type. No release had engine servers, so they all get the safe rules. */
-    public static int editionOf(final GameType type)
+    /** Returns the mark by which a master below level 8 decides on any game type: 0 for an old jar, otherwise 1. */
+    public static int markOf(final GameType type)
     {
-        return type instanceof EngineType ? 1 : Editions.of(type.getClass());
+        return JarMark.isOld(type.getClass().getClassLoader()) ? 0 : 1;
     }
 
     /** Returns the loader of the version that has any game type. */

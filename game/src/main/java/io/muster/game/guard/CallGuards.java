@@ -1,5 +1,6 @@
 package io.muster.game.guard;
 
+import io.muster.game.old.InstanceRules;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -113,7 +114,7 @@ final class CallGuards extends MethodVisitor
         }
         final String called = owner + "." + name + type;
         before(called, type);
-        super.visitMethodInsn(opcode, owner, name, type, isInterface);
+        super.visitMethodInsn(opcode, InstanceRules.ownerOf(owner, name), name, type, isInterface);
         if (mayGrow && type.endsWith("Stream;") && SOURCE.matcher(called).matches())
         {
             call("checked", Type.getMethodDescriptor(Type.getReturnType(type), Type.getReturnType(type)));

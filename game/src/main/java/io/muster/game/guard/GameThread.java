@@ -2,11 +2,10 @@ package io.muster.game.guard;
 
 import com.sun.management.ThreadMXBean;
 import io.muster.game.Player;
-import io.muster.game.runner.Editions;
+import io.muster.game.old.OldJarRule;
 import io.muster.node.time.DebuggerHold;
 import io.muster.node.time.RunClock;
 
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Objects;
@@ -188,8 +187,8 @@ public final class GameThread extends Thread implements DebuggerHold.Exempt
     }
 
     /**
-     * Stops and interrupts a game that sleeps or waits beyond its budget. Another thread calls this method. With the
-     * edition, the step's own time counts as processor time.
+     * Stops and interrupts a game that sleeps or waits beyond its budget. Another thread calls this method. The
+     * step's own time counts as processor time.
      *
      * @param elapsedNs  the duration of the step so far.
      * @param ownNs      the same without the waits for a processor and for classes.
@@ -210,7 +209,8 @@ public final class GameThread extends Thread implements DebuggerHold.Exempt
             }
             final StackTraceElement[] stack = getStackTrace();
             if (stop == null && Stream.of(stack).noneMatch((it) -> it.getMethodName().equals("<clinit>")) &&
-                budget.isUsedUp(entryOf(stack, loader), hasStandby, hasEdition(loader) ? ownNs : 0, elapsedNs))
+                budget.isUsedUp(entryOf(stack, loader), hasStandby,
+                OldJarRule.FREE_WAITS.holdsIn(loader) ? 0 : ownNs, elapsedNs))
             {
                 final StepStopped error = new StepStopped(tooLong(elapsedNs));
                 error.setStackTrace(stack);
@@ -229,19 +229,6 @@ public final class GameThread extends Thread implements DebuggerHold.Exempt
     public void stopIfWaiting(final long elapsedNs, final BooleanSupplier isSameStep)
     {
         stopIfWaiting(elapsedNs, elapsedNs, isSameStep);
-    }
-
-    /** The copy of a jar may have been deleted under its loader, which must not end the node. */
-    private static boolean hasEdition(final ClassLoader loader)
-    {
-        try
-        {
-            return Editions.of(loader) > 0;
-        }
-        catch (final UncheckedIOException ex)
-        {
-            return false;
-        }
     }
 
     private static String entryOf(final StackTraceElement[] stack, final ClassLoader loader)

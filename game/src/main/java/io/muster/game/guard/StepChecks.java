@@ -30,14 +30,14 @@ public final class StepChecks
     /**
      * Returns the class with the checks; or unchanged, if ASM cannot read it.
      *
-     * @param hasEdition true to add the {@link EditionCalls} too.
+     * @param redirects true to add the {@link RedirectedCalls} too.
      */
-    public static byte[] addTo(final byte[] classFile, final boolean hasEdition)
+    public static byte[] addTo(final byte[] classFile, final boolean redirects)
     {
         try
         {
             final ClassReader reader = new ClassReader(classFile);
-            return addTo(reader, outlinesOf(reader), hasEdition);
+            return addTo(reader, outlinesOf(reader), redirects);
         }
         catch (final IllegalArgumentException | IndexOutOfBoundsException ex)
         {
@@ -46,11 +46,11 @@ public final class StepChecks
     }
 
     /** A method that would get too long goes without the guards of its arrays, and then without its checks. */
-    private static byte[] addTo(final ClassReader reader, final Map<String, Outline> outlines, final boolean hasEdition)
+    private static byte[] addTo(final ClassReader reader, final Map<String, Outline> outlines, final boolean redirects)
     {
         final ClassWriter writer = new ClassWriter(reader, 0);
         final ReferenceBridges bridges = new ReferenceBridges(reader);
-        reader.accept(new ClassVisitor(Opcodes.ASM9, hasEdition ? new EditionCalls(writer) : writer)
+        reader.accept(new ClassVisitor(Opcodes.ASM9, redirects ? new RedirectedCalls(writer) : writer)
         {
             @Override
             public MethodVisitor visitMethod(
@@ -80,7 +80,7 @@ public final class StepChecks
             {
                 throw ex;
             }
-            return addTo(reader, outlines, hasEdition);
+            return addTo(reader, outlines, redirects);
         }
     }
 

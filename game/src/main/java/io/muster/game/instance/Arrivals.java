@@ -1,7 +1,7 @@
 package io.muster.game.instance;
 
-import io.muster.codecs.Capability;
 import io.muster.game.Arrival;
+import io.muster.game.old.OldInstanceRule;
 import io.muster.game.runner.GroupCalls;
 import io.muster.game.store.SeatOffer;
 import io.muster.game.store.StoreReply;
@@ -130,7 +130,7 @@ final class Arrivals
     boolean mayTurnBack(final SeatOffer offer)
     {
         return offer.journey().groupSize() != 0 || offer.player().arrival() == Arrival.TRANSFERRED &&
-            instance.runner.stage().exactFeatureLevel() >= Capability.GROUP_TRAVEL.level();
+            !OldInstanceRule.NO_GROUPS.holdsFor(instance.runner.stage());
     }
 
     /** Makes the joins before the master learns of them, so that all members turn back if the game fails there. */

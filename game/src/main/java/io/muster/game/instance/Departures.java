@@ -1,6 +1,5 @@
 package io.muster.game.instance;
 
-import io.muster.codecs.Capability;
 import io.muster.codecs.HandOverDecoder;
 import io.muster.codecs.HandOverGroupDecoder;
 import io.muster.codecs.RefusalCode;
@@ -9,6 +8,7 @@ import io.muster.game.Destination;
 import io.muster.game.Game;
 import io.muster.game.TransferTarget;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.old.OldInstanceRule;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GroupCalls;
 import org.agrona.DirectBuffer;
@@ -65,10 +65,10 @@ final class Departures
         }
     }
 
-    /** The level of the instance decides, since a primary and its standby learn of a new level at different steps. */
+    /** The rules of the instance decide, since a primary and its standby learn of a new level at different steps. */
     private boolean knowsGroups()
     {
-        return instance.runner.stage().exactFeatureLevel() >= Capability.GROUP_TRAVEL.level();
+        return !OldInstanceRule.NO_GROUPS.holdsFor(instance.runner.stage());
     }
 
     /** True if a seed has all that is pending. */

@@ -273,7 +273,7 @@ final class GameActions implements GameListener
     @Override
     public boolean awaitsTransfers()
     {
-        return departures.requests.areAwaited(runner.stage().tick(), runner.setup().type());
+        return departures.requests.areAwaited(runner.stage(), runner.setup().type());
     }
 
     @Override

@@ -24,6 +24,7 @@ import io.muster.game.guard.StepStopped;
 import io.muster.game.journal.Journal;
 import io.muster.game.journal.JournaledGame;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.old.OldInstanceRule;
 import io.muster.game.progress.TickHistogram;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.PreparedGame;
@@ -114,7 +115,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     /** Starts the game. Returns false if it threw: then there is no instance, and the caller notifies the master. */
     public boolean start()
     {
-        runner.setFeatureLevel(host.master().level());
+        runner.setRules(host.master().level());
         runner.setClock(host.events().nowMs());
         final boolean isStarted = prepared.failure() == null && runner.init();
         if (!isStarted)
@@ -221,7 +222,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         else if (!accounts.isLoading(offer))
         {
             steps.onStep(StepKind.LOAD, offer.player().accountId(), offer.fence(), "");
-            accounts.load(offer, host.master().knowsBalances() && prepared.watchesBalances(), nowNs);
+            accounts.load(offer, prepared.watchesBalances(), nowNs);
         }
         steps.onStep(StepKind.EFFECTS, 0, 0, "");
         applyEffects(nowNs);
@@ -334,7 +335,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         }
         if (isLockedFor(offer))
         {
-            decline(offer, host.master().atLevel(RefusalCode.INSTANCE_LOCKED, RefusalCode.NONE));
+            decline(offer, RefusalCode.INSTANCE_LOCKED);
             return false;
         }
         return true;
@@ -383,8 +384,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     private void decline(final SeatOffer offer, final RefusalCode code, final String text)
     {
         arrivals.cancel(offer.player().userId());
-        final RefusalCode cause =
-            code == RefusalCode.NONE && !isOpen() ? host.master().atLevel(endCode(), code) : code;
+        final RefusalCode cause = code == RefusalCode.NONE && !isOpen() ? endCode() : code;
         host.counters().seatsDeclined.increment();
         host.master().seatDeclined(id, offer.player().userId(), offer.eventSeq(), cause, text);
     }
@@ -540,7 +540,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         else if (!steps.isStalled())
         {
             correctClock(newTick, nowNs);
-            if (newTick % type.ticksPerSecond() == 0 && runner.stage().featureLevel() >= 6)
+            if (newTick % type.ticksPerSecond() == 0 && !OldInstanceRule.PLAIN_TIME.holdsFor(runner.stage()))
             {
                 findAbsent(nowNs);
                 if ((closing.mayWait() || runner.isEnding()) && host.counters().masterLate.get() != 0)
@@ -588,7 +588,8 @@ public final class Instance implements InstanceAccounts.JoinListener
     {
         final long nodeMs = host.events().nowMs();
         final long lagMs = nodeMs - runner.timeOf(newTick);
-        if (Math.abs(lagMs) > CLOCK_ERROR_MS_MAX && nodeMs > 0 && isRunning() && runner.stage().featureLevel() >= 6)
+        if (Math.abs(lagMs) > CLOCK_ERROR_MS_MAX && nodeMs > 0 && isRunning() &&
+            !OldInstanceRule.PLAIN_TIME.holdsFor(runner.stage()))
         {
             setClock(runner.timeOf(0) + Math.max(lagMs, runner.stage().nowMs() - runner.timeOf(newTick)), nowNs);
         }
@@ -713,17 +714,16 @@ public final class Instance implements InstanceAccounts.JoinListener
     /** Most games that end have nobody to wait for. Then one command to the master is enough. */
     private void linger(final long nowNs)
     {
-        final boolean isInOrder = host.master().knowsRooms();
         if (!closing.areAllDone(endReason, nowNs))
         {
-            if (isInOrder && !isOverReported)
+            if (!isOverReported)
             {
                 isOverReported = true;
                 host.master().instanceOver(id, endReason);
             }
             closing.poll(nowNs);
         }
-        if (closing.areAllDone(endReason, nowNs) || !isInOrder && endReason == SeatReason.GAME_FAILED)
+        if (closing.areAllDone(endReason, nowNs))
         {
             host.master().instanceEnded(id, endReason);
             close(nowNs);

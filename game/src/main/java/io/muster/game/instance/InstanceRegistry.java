@@ -85,7 +85,7 @@ public final class InstanceRegistry
     public RefusalCode refusalFor(final long instanceId)
     {
         final RefusalCode code = ended.get(instanceId);
-        return code == null ? RefusalCode.INSTANCE_UNKNOWN : master.atLevel(code, RefusalCode.INSTANCE_ENDED);
+        return code == null ? RefusalCode.INSTANCE_UNKNOWN : code;
     }
 
     /** Adds a started instance, also to the wheel of its game type. */

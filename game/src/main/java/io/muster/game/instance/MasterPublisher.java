@@ -1,7 +1,6 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
 import io.muster.codecs.DescribeInstanceEncoder;
 import io.muster.codecs.HandOverWaitsEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
@@ -12,7 +11,6 @@ import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MakeDurableEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
-import io.muster.codecs.ReadOwnerEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportResultEncoder;
 import io.muster.codecs.ReportScoreEncoder;
@@ -23,7 +21,6 @@ import io.muster.codecs.SeatDeclinedEncoder;
 import io.muster.codecs.SeatHandedOverEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatReleasedEncoder;
-import io.muster.codecs.seat.Causes;
 import io.muster.game.AttributeSchema;
 import io.muster.game.Destination;
 import io.muster.game.GameParameters;
@@ -43,7 +40,6 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -84,21 +80,12 @@ public final class MasterPublisher
     private final ExpandableRingBuffer waiting = new ExpandableRingBuffer(0, WAITING_BYTES_MAX, false);
     private final ExpandableRingBuffer.MessageConsumer toRing = this::sendWaiting;
     private final RingBuffer ring;
-    /** Null unless this publisher has the level of another. */
-    private final IntSupplier sharedLevel;
     private int incarnation = 1;
     private int level;
 
     public MasterPublisher(final RingBuffer ring)
     {
-        this(ring, null);
-    }
-
-    /** Creates a publisher that receives no events, and so asks for the feature level. */
-    public MasterPublisher(final RingBuffer ring, final IntSupplier sharedLevel)
-    {
         this.ring = ring;
-        this.sharedLevel = sharedLevel;
     }
 
     /** Sets the incarnation of the worker for the following commands. The game agent numbers incarnations from 1. */
@@ -116,55 +103,7 @@ public final class MasterPublisher
     /** Returns the feature level of the master; 0 before its first event. */
     public int level()
     {
-        return sharedLevel == null ? level : sharedLevel.getAsInt();
-    }
-
-    /** True if the master replies to an instance that asks for a standby. */
-    public boolean knowsStandbys()
-    {
-        return level() >= InstanceStartedEncoder.wantsStandbySinceVersion();
-    }
-
-    /** True if world nodes and standbys know the messages about changes of balances. */
-    boolean knowsBalances()
-    {
-        return level() >= ReadOwnerEncoder.isWatchingSinceVersion();
-    }
-
-    /** True if every node that may continue an instance knows the keys of random numbers. */
-    public boolean knowsRandomKeys()
-    {
-        return level() >= Capability.SECRET_RANDOM.level();
-    }
-
-    /** True if every world node and every standby knows read-only collections. */
-    public boolean knowsReadOnlyCollections()
-    {
-        return level() >= Capability.READ_ONLY_COLLECTIONS.level();
-    }
-
-    /** True if the master keeps the instances of a node that has saved them. */
-    public boolean knowsSavedGames()
-    {
-        return level() >= Capability.SAVED_GAMES.level();
-    }
-
-    /** True if every standby lets a transfer wait for a player that is away and lacks events. */
-    boolean awaitsTravellers()
-    {
-        return level() >= Capability.AWAITED_TRANSFERS.level();
-    }
-
-    /** True if the master knows rooms, InstanceOver, results by player, and the causes for which seats end. */
-    boolean knowsRooms()
-    {
-        return level() >= Causes.SINCE_VERSION;
-    }
-
-    /** Returns the code for a cause, or the earlier code while the cluster does not know the cause. */
-    public RefusalCode atLevel(final RefusalCode code, final RefusalCode earlier)
-    {
-        return knowsRooms() ? code : earlier;
+        return level;
     }
 
     /** True if there is room for the commands that further events cause. */
@@ -207,7 +146,7 @@ public final class MasterPublisher
     {
         instanceStarted.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
             .wantsStandby(wantsStandby ? BooleanType.TRUE : BooleanType.FALSE)
-            .edition((short)EngineType.editionOf(type)).graceSeconds(type.graceSeconds())
+            .edition((short)EngineType.markOf(type)).graceSeconds(type.graceSeconds())
             .allowsFarStandby(type.allowsFarStandby() ? BooleanType.TRUE : BooleanType.FALSE);
         send(instanceStarted.encodedLength());
     }
@@ -246,10 +185,10 @@ public final class MasterPublisher
         send(seatReleased.encodedLength());
     }
 
-    /** Returns a copy of the command. Does nothing below the feature level of areas, and returns null. */
+    /** Returns a copy of the command. */
     DirectBuffer requestTransfer(final long instanceId, final Seat seat, final Destination to)
     {
-        return !knowsRooms() ? null : sendAndCopy(requestTransfer.wrapAndApplyHeader(message, MESSAGE_OFFSET, header)
+        return sendAndCopy(requestTransfer.wrapAndApplyHeader(message, MESSAGE_OFFSET, header)
             .instanceId(instanceId).userId(seat.userId).eventSeq(seat.offeredEventSeq)
             .toArea(MessageConverter.keywordOf(to.area())).toInstanceId(to.instanceId()).encodedLength());
     }
@@ -350,7 +289,7 @@ public final class MasterPublisher
     void reportResult(
         final long instanceId, final long[] userIds, final int[] ranks, final long[] lastUserIds, final int[] released)
     {
-        final boolean isBySeat = userIds.length > RANKED_USERS_MAX || !knowsRooms();
+        final boolean isBySeat = userIds.length > RANKED_USERS_MAX;
         final int[] seatRanks = new int[isBySeat ? lastUserIds.length : 0];
         final boolean[] isRanked = new boolean[userIds.length];
         for (int seat = 0; seat < seatRanks.length; seat++)

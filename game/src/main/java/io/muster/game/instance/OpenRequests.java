@@ -5,8 +5,9 @@ import io.muster.codecs.StandbyRequestEncoder;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.Stage;
+import io.muster.game.old.JarMark;
+import io.muster.game.old.OldInstanceRule;
 import io.muster.game.output.StepBuffer;
-import io.muster.game.runner.Editions;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -92,15 +93,13 @@ final class OpenRequests
         endTick = endTick == NOT_ENDED ? NOT_ENDED : tick;
     }
 
-    /**
-     * True if a game that has ended shall still wait for a reply. A game without the edition that sends no group
-     * expects no call between its end and {@code terminate}: it could pay a player at the end, and again in
-     * {@code leave}.
-     */
-    boolean areAwaited(final long tick, final GameType type)
+    /** True if a game that has ended shall still wait for a reply. */
+    boolean areAwaited(final Stage stage, final GameType type)
     {
-        return !byId.isEmpty() && tick - endTick < (long)END_WAIT_SECONDS_MAX * type.ticksPerSecond() &&
-            (Editions.of(type.getClass()) > 0 || oldestOf(Game.NO_SEAT) != 0);
+        final boolean waitsOnlyForGroups =
+            OldInstanceRule.END_BEFORE_TRANSFER.holdsFor(stage) && JarMark.isOld(type.getClass().getClassLoader());
+        return !byId.isEmpty() && stage.tick() - endTick < (long)END_WAIT_SECONDS_MAX * type.ticksPerSecond() &&
+            (!waitsOnlyForGroups || oldestOf(Game.NO_SEAT) != 0);
     }
 
     void repeat(final MasterPublisher master)

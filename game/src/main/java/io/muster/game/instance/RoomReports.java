@@ -32,7 +32,7 @@ final class RoomReports
     /** Sends the description if the master needs it to admit or refuse users. */
     void sendAccess()
     {
-        if (host.master().knowsRooms() && (isSpectatorsMaxUnsent || runner.room().isAccessChanged()))
+        if (isSpectatorsMaxUnsent || runner.room().isAccessChanged())
         {
             send();
         }
@@ -41,8 +41,7 @@ final class RoomReports
     /** Sends the description if it has changed, and the last such change was sent at least a second ago. */
     void sendChanges(final long tick)
     {
-        if (tick >= nextTick && (runner.stage().description().isChanged() ||
-            host.master().knowsRooms() && runner.room().isChanged()) && send())
+        if (tick >= nextTick && (runner.stage().description().isChanged() || runner.room().isChanged()) && send())
         {
             nextTick = tick + runner.setup().type().ticksPerSecond();
         }
@@ -51,7 +50,7 @@ final class RoomReports
     private boolean send()
     {
         final boolean isSent = host.master().describe(instanceId, runner);
-        if (isSent && host.master().knowsRooms())
+        if (isSent)
         {
             runner.room().markSent();
             isSpectatorsMaxUnsent = false;

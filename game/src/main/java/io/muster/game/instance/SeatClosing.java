@@ -113,9 +113,6 @@ final class SeatClosing
             host.counters().seatsOverrun.increment();
             host.players().seatRefused(
                 seat.nodeId, instanceId, seat.userId, seat.attachedEventSeq, RefusalCode.OUTPUTS_OVERRUN);
-        }
-        if (seat.isOverrun || !host.master().knowsRooms())
-        {
             release(seat, nowNs);
         }
         else
@@ -195,7 +192,7 @@ final class SeatClosing
             {
                 replyFlushed(seat);
             }
-            if (isDone(seat, nowNs) && (end.reason == LEFT || host.master().knowsRooms()))
+            if (isDone(seat, nowNs))
             {
                 release(seat, nowNs);
             }
@@ -230,8 +227,7 @@ final class SeatClosing
             return false;
         }
         final boolean isAbsentTooLong =
-            (end.reason == REMOVED_BY_GAME || end.reason == TRANSFERRED && !host.master().awaitsTravellers()) &&
-            !seat.isAttached() && nowNs - end.sinceNs >= ABSENT_WAIT_NS;
+            end.reason == REMOVED_BY_GAME && !seat.isAttached() && nowNs - end.sinceNs >= ABSENT_WAIT_NS;
         return end.isOverdue(nowNs) || isAbsentTooLong ||
             (end.reason == TRANSFERRED ? seat.outputs.isEmpty() : end.reason != LEFT && seat.isFullyAcked());
     }

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A jar with games, and its newest version. Owned by the thread that watches it. */
+/** A jar of {@code game.jars}, and its newest version. Owned by the thread that watches it. */
 public final class GameJar
 {
     private final Path file;
@@ -32,19 +32,19 @@ public final class GameJar
         this.file = file;
         loadedStamp = stamp();
         lastStamp = loadedStamp;
-        declared = GameJarLoader.load(file, file.toString());
+        declared = GameJarLoader.load(file, file.toString(), true);
         newest = declared;
     }
 
     /**
-     * Returns the game types of a jar that does not change. Closing their {@link JarVersion} frees them.
+     * Returns the game types of a version, which may be an old jar. Closing their {@link JarVersion} frees them.
      *
      * @param subject names the jar in messages.
      * @throws CodedException GAME_JAR_UNUSABLE.
      */
     public static List<GameType> load(final Path file, final String subject)
     {
-        return GameJarLoader.load(file, subject);
+        return GameJarLoader.load(file, subject, false);
     }
 
     /**
@@ -53,7 +53,7 @@ public final class GameJar
      */
     public static <T> List<T> read(final Path file, final Function<GameType, T> reader) throws IOException
     {
-        try (JarVersion loader = JarVersion.copyOf(file))
+        try (JarVersion loader = JarVersion.copyOf(file, true))
         {
             return GameLogs.muted(() ->
                 ContextLoaders.call(loader, () -> GameJarLoader.listedIn(loader).stream().map(reader).toList()));
@@ -94,7 +94,7 @@ public final class GameJar
         loadedStamp = stamp;
         try
         {
-            newest = requireSameDeclarations(GameJarLoader.load(file, file.toString()));
+            newest = requireSameDeclarations(GameJarLoader.load(file, file.toString(), true));
             onLoaded.accept(newest);
             onReport.accept("new instances of " +
                 newest.stream().map(GameType::name).collect(Collectors.joining(", ")) + " use the new " + file);

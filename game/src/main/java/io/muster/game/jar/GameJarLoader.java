@@ -31,13 +31,14 @@ final class GameJarLoader
      * Loads the game types that a jar lists in {@code META-INF/services/io.muster.game.GameType}.
      *
      * @param subject names the jar in messages.
+     * @param isNew   as for {@link JarVersion#copyOf}.
      * @throws CodedException GAME_JAR_UNUSABLE.
      */
-    static List<GameType> load(final Path jar, final String subject)
+    static List<GameType> load(final Path jar, final String subject, final boolean isNew)
     {
         try
         {
-            return typesIn(JarVersion.copyOf(jar), subject);
+            return typesIn(JarVersion.copyOf(jar, isNew), subject);
         }
         catch (final CodedException ex)
         {

@@ -5,12 +5,14 @@ import io.muster.codecs.leaderboard.ScheduleSpellings;
 import io.muster.game.GameType;
 import io.muster.game.engine.EngineType;
 import io.muster.game.guard.StepChecks;
-import io.muster.game.runner.Editions;
+import io.muster.game.old.JarMark;
+import io.muster.game.runner.JarIndex;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.service.Job;
 import io.muster.game.service.Service;
 import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.version.VersionFile;
+import io.muster.node.version.ZipFiles;
 import org.agrona.CloseHelper;
 
 import java.io.File;
@@ -44,10 +46,11 @@ import java.util.zip.ZipFile;
  * The class loader of one version of a jar, which adds {@link StepChecks} to its classes. Equal files have equal
  * checksums on all nodes.
  * <p>
- * With the edition, the loader hides all classes and resources of the node but the JDK and the {@link ProvidedClasses}.
- * The node's loader still is the parent, since a {@code ServiceLoader} finds some modules of the JDK only there.
+ * The loader hides all classes and resources of the node but the JDK and the {@link ProvidedClasses}. The node's loader
+ * still is the parent, since a {@code ServiceLoader} finds some modules of the JDK only there. An old jar, which lacks
+ * the {@link JarMark}, runs on the node's libraries, and its calls of Math and of loggers are not redirected.
  */
-public final class JarVersion extends URLClassLoader
+public final class JarVersion extends URLClassLoader implements JarMark.Loader
 {
     static
     {
@@ -59,7 +62,8 @@ public final class JarVersion extends URLClassLoader
     private final JarFile classes;
     private final long checksum;
     private final long version;
-    private final boolean hasEdition;
+    private final boolean isOld;
+    private final Set<String> listed;
 
     private ServiceSet services = ServiceSet.NONE;
 
@@ -67,7 +71,8 @@ public final class JarVersion extends URLClassLoader
     {
         super(new URL[]{jar.toURI().toURL()}, GameType.class.getClassLoader());
         classes = new JarFile(jar, true, ZipFile.OPEN_READ, Runtime.version());
-        hasEdition = classes.getEntry(Editions.FILE) != null;
+        isOld = !JarMark.isIn(classes);
+        listed = isOld ? Set.copyOf(linesOf(JarIndex.CLASSES)) : Set.of();
         version = VersionFile.versionOf(jar.toPath());
         try (CheckedInputStream in = new CheckedInputStream(new FileInputStream(jar), new CRC32C()))
         {
@@ -75,14 +80,25 @@ public final class JarVersion extends URLClassLoader
         }
     }
 
-    /** Returns the loader of a private copy of a jar. */
-    static JarVersion copyOf(final Path jar) throws IOException
+    /**
+     * Returns the loader of a private copy of a jar.
+     *
+     * @param isNew true unless the jar is a version already. The copy then gets the mark, if that is due.
+     */
+    static JarVersion copyOf(final Path jar, final boolean isNew) throws IOException
     {
         final File copy = File.createTempFile("muster-game-", ".jar", ScratchDirectory.ofThisProcess().toFile());
         copy.deleteOnExit();
-        try
+        try (ZipFile zip = new ZipFile(jar.toFile()))
         {
-            Files.copy(jar, copy.toPath(), StandardCopyOption.REPLACE_EXISTING);
+            if (isNew && JarMark.isDueFor(zip))
+            {
+                ZipFiles.writeWith(copy.toPath(), zip, JarMark.FILE, JarMark.bytes());
+            }
+            else
+            {
+                Files.copy(jar, copy.toPath(), StandardCopyOption.REPLACE_EXISTING);
+            }
             return new JarVersion(copy);
         }
         catch (final IOException ex)
@@ -98,7 +114,7 @@ public final class JarVersion extends URLClassLoader
         // A jar of a release may bring Netty or Vert.x, which the game nodes of that release did not have.
         final boolean isOwnLibrary = (name.startsWith("io.netty.") || name.startsWith("io.vertx.")) &&
             classes.getJarEntry(ProvidedClasses.fileOf(name)) != null;
-        if (!hasEdition && !isOwnLibrary || ProvidedClasses.find(ProvidedClasses.fileOf(name)) != null)
+        if (isOld && !isOwnLibrary || ProvidedClasses.find(ProvidedClasses.fileOf(name)) != null)
         {
             return super.loadClass(name, resolves);
         }
@@ -119,7 +135,7 @@ public final class JarVersion extends URLClassLoader
     @Override
     public URL getResource(final String name)
     {
-        if (!hasEdition)
+        if (isOld)
         {
             return super.getResource(name);
         }
@@ -132,7 +148,7 @@ public final class JarVersion extends URLClassLoader
     @Override
     public Enumeration<URL> getResources(final String name) throws IOException
     {
-        return !hasEdition ? super.getResources(name) : Collections.enumeration(Stream.of(
+        return isOld ? super.getResources(name) : Collections.enumeration(Stream.of(
             Stream.ofNullable(ProvidedClasses.find(name)), Collections.list(findResources(name)).stream(),
             getPlatformClassLoader().resources(name)).flatMap((urls) -> urls).toList());
     }
@@ -147,7 +163,7 @@ public final class JarVersion extends URLClassLoader
         }
         try (InputStream in = classes.getInputStream(entry))
         {
-            final byte[] checked = StepChecks.addTo(in.readAllBytes(), hasEdition);
+            final byte[] checked = StepChecks.addTo(in.readAllBytes(), !isOld);
             describePackage(name.substring(0, Math.max(0, name.lastIndexOf('.'))));
             return defineClass(name, checked, 0, checked.length, new CodeSource(getURLs()[0], entry.getCodeSigners()));
         }
@@ -199,17 +215,34 @@ public final class JarVersion extends URLClassLoader
     /** @throws IllegalArgumentException if a service is not valid. */
     void loadServices()
     {
-        final JarEntry index = classes.getJarEntry(ServiceSet.INDEX);
-        try (InputStream in = index == null ? InputStream.nullInputStream() : classes.getInputStream(index))
+        services = ServiceSet.load(this, linesOf(ServiceSet.INDEX));
+        services.methods().stream().map((it) -> it.method().getAnnotation(Job.class)).filter(Objects::nonNull)
+            .forEach((job) -> ScheduleSpellings.parse(job.value(), job.zone()));
+    }
+
+    private List<String> linesOf(final String path)
+    {
+        final JarEntry file = classes.getJarEntry(path);
+        try (InputStream in = file == null ? InputStream.nullInputStream() : classes.getInputStream(file))
         {
-            services = ServiceSet.load(this, new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         }
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
         }
-        services.methods().stream().map((it) -> it.method().getAnnotation(Job.class)).filter(Objects::nonNull)
-            .forEach((job) -> ScheduleSpellings.parse(job.value(), job.zone()));
+    }
+
+    @Override
+    public boolean isOld()
+    {
+        return isOld;
+    }
+
+    @Override
+    public boolean lists(final String className)
+    {
+        return listed.contains(className);
     }
 
     /** Returns the private copy of the jar. */
@@ -227,12 +260,12 @@ public final class JarVersion extends URLClassLoader
     }
 
     /**
-     * Loads and verifies the classes that the games and services of jars with the edition can reach, the nearest first.
+     * Loads and verifies the classes that the games and services of jars can reach, the nearest first.
      * The first use of a large library would otherwise take most of the budget of a step or a call.
      */
     public static void preloadLibraries(final List<GameType> types)
     {
-        types.stream().map(JarVersion::of).filter((jar) -> jar != null && jar.hasEdition).distinct().forEach((jar) ->
+        types.stream().map(JarVersion::of).filter((jar) -> jar != null && !jar.isOld).distinct().forEach((jar) ->
             jar.preloadFrom(Stream.concat(types.stream().filter((type) -> type.getClass().getClassLoader() == jar)
             .map(Object::getClass),
             jar.services.with(Service.class).stream()).map((type) -> ProvidedClasses.fileOf(type.getName())).toList()));

@@ -1,7 +1,6 @@
 package io.muster.game.jar;
 
-import io.muster.game.GameType;
-import io.muster.game.runner.Editions;
+import io.muster.game.old.JarMark;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
@@ -40,15 +39,17 @@ public final class LibraryWarnings
     {
         try (JarFile jar = new JarFile(file.toFile(), false, ZipFile.OPEN_READ))
         {
-            final boolean hasEdition = jar.getEntry(Editions.FILE) != null;
-            final List<String> replaced = replacedIn(jar, hasEdition);
+            final List<String> replaced = replacedIn(jar);
             final List<String> warnings = new ArrayList<>();
+            if (!JarMark.isIn(jar) && !JarMark.isDueFor(jar))
+            {
+                return List.of(ErrorCode.JAR_OUTDATED.code() + " " + JarMark.UPGRADE_STEP);
+            }
             if (!replaced.isEmpty())
             {
                 warnings.add("the server's " + String.join(", ", replaced) + " replace" +
-                    (replaced.size() == 1 ? "s the library" : " the libraries") + " in the game's jar; " + (hasEdition ?
-                    "the game API needs the server's Agrona, so give it the scope provided" :
-                    "with @Edition(1) a game runs on its own libraries, and has a log"));
+                    (replaced.size() == 1 ? "s the library" : " the libraries") + " in the game's jar; " +
+                    "the game API needs the server's Agrona, so give it the scope provided");
             }
             if (!jar.isMultiRelease() && jar.stream().anyMatch((it) -> VERSIONED.matcher(it.getName()).matches()))
             {
@@ -72,7 +73,7 @@ public final class LibraryWarnings
             return missing.isEmpty() ? Optional.empty() : Optional.of(ErrorCode.VALUE_DOUBTFUL.code() +
                 " the game's jar lacks classes that its games use: " +
                 missing.stream().limit(MISSING_SHOWN_MAX).collect(Collectors.joining(", ")) +
-                "; bundle their libraries, since a game with the edition sees none of the server's");
+                "; bundle their libraries, since a game sees none of the server's");
         }
         catch (final IOException ex)
         {
@@ -81,13 +82,13 @@ public final class LibraryWarnings
     }
 
     /** Returns the names of this process's jars that have classes of the jar. A few classes stand for each package. */
-    private static List<String> replacedIn(final JarFile jar, final boolean hasEdition)
+    private static List<String> replacedIn(final JarFile jar)
     {
         final Map<String, List<String>> packages = jar.stream().map(JarEntry::getName)
             .filter(OF_A_LIBRARY.asMatchPredicate())
             .collect(Collectors.groupingBy((path) -> path.substring(0, path.lastIndexOf('/'))));
         return packages.values().stream().flatMap((paths) -> paths.stream().limit(3))
-            .map(hasEdition ? ProvidedClasses::find : GameType.class.getClassLoader()::getResource)
+            .map(ProvidedClasses::find)
             .filter(Objects::nonNull).map(URL::toString).map(JAR_NAME::matcher).filter(Matcher::find)
             .map((found) -> found.group(1)).distinct().sorted().toList();
     }

@@ -2,6 +2,7 @@ package io.muster.game.jar;
 
 import io.muster.game.jar.ClassFile.Member;
 import io.muster.game.jar.ClassFile.Reference;
+import io.muster.game.old.InstanceRules;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
@@ -117,7 +118,7 @@ final class LinkCheck
     /** True also for a member that a class of the game inherited from another version of the API. */
     private boolean isMissing(final Reference reference)
     {
-        return hierarchy(reference.owner())
+        return hierarchy(InstanceRules.ownerOf(reference.owner(), reference.member().name()))
             .map((types) -> types.stream().anyMatch((type) -> isApi(type.name())) &&
                 types.stream().noneMatch((type) -> provides(type, reference.member())))
             .orElseGet(() -> isApi(reference.owner()));

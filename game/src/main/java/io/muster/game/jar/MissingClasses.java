@@ -1,7 +1,5 @@
 package io.muster.game.jar;
 
-import io.muster.game.runner.Editions;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -43,18 +41,17 @@ public final class MissingClasses
                     used.addAll(ClassFile.read(zip.getInputStream(entry)).classes());
                 }
             }
-            final boolean hasEdition = zip.getEntry(Editions.FILE) != null;
             return used.stream()
-                .filter((name) -> !isProvided(name, hasEdition) && zip.getEntry(name + ".class") == null &&
+                .filter((name) -> !isProvided(name) && zip.getEntry(name + ".class") == null &&
                     ClassLoader.getPlatformClassLoader().getResource(name + ".class") == null)
                 .map((name) -> name.replace('/', '.')).toList();
         }
     }
 
-    private static boolean isProvided(final String name, final boolean hasEdition)
+    private static boolean isProvided(final String name)
     {
         return PROVIDED.matcher(name).matches() &&
-            (!hasEdition || name.startsWith("[") || ProvidedClasses.find(name + ".class") != null);
+            (name.startsWith("[") || ProvidedClasses.find(name + ".class") != null);
     }
 
     private static boolean isIn(final List<String> packages, final String file)

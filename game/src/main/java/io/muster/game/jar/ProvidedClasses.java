@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The classes of a node that a jar with the edition sees beside the JDK: the game API and Agrona. */
+/** The classes of a node that a jar sees beside the JDK: the game API and Agrona. */
 final class ProvidedClasses
 {
     private static final ClassLoader NODE = GameType.class.getClassLoader();

@@ -223,7 +223,7 @@ final class CallReplayer
         runner = new GameRunner(setup, prepared.game(), outputs);
         message.wrapRandomKey(bytes);
         runner.stage().random().useKey(bytes);
-        runner.setFeatureLevel(
+        runner.setRules(
             message.actingVersion() >= GameBegunDecoder.featureLevelSinceVersion() ? message.featureLevel() : 0);
         runner.setClock(Math.max(0, message.tickZeroMs()));
         runner.init();

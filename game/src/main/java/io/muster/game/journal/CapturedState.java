@@ -35,8 +35,8 @@ final class CapturedState
     final long random;
     /** Empty for a generator without a key. Valid as long as the message is. */
     final DirectBuffer randomKey = new UnsafeBuffer(new byte[0]);
-    /** 0 for an instance that began below level 7. */
-    final int featureLevel;
+    /** The number of the rules, as a journal has it. */
+    final int rules;
     final long tags;
     final long tick;
     final long loadedChecksum;
@@ -71,7 +71,7 @@ final class CapturedState
         loadedChecksum = hasPlayers ? message.loadedChecksum() : 0;
         writeCount = message.actingVersion() >= GameStateDecoder.writeCountSinceVersion() ? message.writeCount() : 0;
         version = message.actingVersion();
-        featureLevel = version >= GameStateDecoder.featureLevelSinceVersion() ? message.featureLevel() : 0;
+        rules = version >= GameStateDecoder.featureLevelSinceVersion() ? message.featureLevel() : 0;
         tickZeroMs = Math.max(0, message.tickZeroMs());
         hasRoom = version >= GameStateDecoder.labelSinceVersion();
         origin = MessageConverter.origin(
@@ -153,8 +153,8 @@ final class CapturedState
     /** Starts a new game from this state. Returns false if the game throws. */
     boolean restore(final GameRunner runner, final DirectBuffer bytes)
     {
-        // The start of a game may depend on the feature level, which the key tells below level 7.
-        runner.setFeatureLevel(featureLevel);
+        // The start of a game may depend on its rules, and the key tells the oldest rules apart.
+        runner.setRules(rules);
         runner.stage().random().useKey(randomKey);
         runner.setClock(tickZeroMs);
         runner.init();

@@ -5,6 +5,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.game.InstanceDescription;
 import io.muster.game.Player;
 import io.muster.game.Stage;
+import io.muster.game.old.InstanceRules;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.Timers;
 import org.agrona.DirectBuffer;
@@ -89,7 +90,8 @@ final class GameStateWriter
             .seatsMax((short)cursor.seatsMax)
             .version(cursor.version)
             .loadedChecksum(cursor.loadedChecksum)
-            .writeCount(runner.writeCount()).tickZeroMs(runner.timeOf(0)).featureLevel(levelOf(stage))
+            .writeCount(runner.writeCount()).tickZeroMs(runner.timeOf(0))
+            .featureLevel(InstanceRules.recordedOf(stage))
             .matchId(cursor.origin.matchId()).queue(cursor.queue).code(cursor.code).area(cursor.area)
             .isLocked(MessageConverter.flag(runner.room().isLocked()))
             .isUnlisted(MessageConverter.flag(runner.room().isUnlisted()))
@@ -102,13 +104,6 @@ final class GameStateWriter
         return message.putState(state, 0, state.capacity()).putParameters(parameters, 0, parameters.capacity())
             .putLabel(runner.room().label(), 0, runner.room().label().capacity())
             .putRandomKey(stage.random().key(), 0, stage.random().key().capacity()).limit();
-    }
-
-    /** Below level 7, the key of the random numbers tells the level of an instance. */
-    static short levelOf(final Stage stage)
-    {
-        final int level = stage.exactFeatureLevel();
-        return (short)(level < GameStateEncoder.featureLevelSinceVersion() ? 0 : level);
     }
 
     private void writeAttributes(final InstanceDescription description)

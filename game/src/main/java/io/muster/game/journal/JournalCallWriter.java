@@ -23,6 +23,7 @@ import io.muster.game.LeaveReason;
 import io.muster.game.Player;
 import io.muster.game.Stage;
 import io.muster.game.WriteOutcome;
+import io.muster.game.old.InstanceRules;
 import io.muster.node.capture.CaptureRing;
 import org.agrona.DirectBuffer;
 
@@ -69,7 +70,7 @@ final class JournalCallWriter
                 begun.wrapAndApplyHeader(capture.buffer(), index, header)
                     .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
                     .seed(stage.random().state()).tickZeroMs(stage.nowMs())
-                    .featureLevel(GameStateWriter.levelOf(stage))
+                    .featureLevel(InstanceRules.recordedOf(stage))
                     .putGameType(cursor.gameType, 0)
                     .seatsMax((short)cursor.seatsMax)
                     .version(cursor.version).loadedChecksum(cursor.loadedChecksum)

@@ -1,5 +1,5 @@
 /**
- * The log lines of games and services. With the edition, the class loader of a jar gives its classes a
+ * The log lines of games and services. The class loader of a jar gives its classes a
  * {@link io.muster.game.log.GameLogger} in place of each logger of the JDK and of SLF4J.
  * <p>
  * The thread of the game formats a line, and passes it to its {@link io.muster.game.runner.GameLog}. On a node, that

@@ -61,11 +61,12 @@ public final class SaveThread implements AutoCloseable
     {
         for (final long checksum : channel.recovered().stream().mapToLong((game) -> game.version).distinct().toArray())
         {
+            final Path jar = jars.fileOf(checksum);
             try
             {
                 if (checksum != 0 && library.forCopy("", checksum) == null)
                 {
-                    library.add(LoadedVersion.of(new GameJar(jars.fileOf(checksum)).types()));
+                    library.add(LoadedVersion.of(GameJar.load(jar, jar.toString())));
                 }
             }
             catch (final CodedException ex)

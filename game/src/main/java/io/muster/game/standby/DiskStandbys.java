@@ -62,7 +62,7 @@ final class DiskStandbys
 
     private boolean isDurable(final Instance instance)
     {
-        return saves.channel.isDurable(instance.type()) && context.host.master().knowsSavedGames();
+        return saves.channel.isDurable(instance.type());
     }
 
     private DiskStandby open(final Instance instance, final long appliedCommands)

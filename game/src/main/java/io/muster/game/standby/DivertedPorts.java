@@ -1,6 +1,5 @@
 package io.muster.game.standby;
 
-import io.muster.codecs.Capability;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.MasterPublisher;
@@ -46,7 +45,7 @@ final class DivertedPorts
     {
         final RingBuffer ring = ring(HELD_RING_BYTES);
         return new DivertedPorts(ring, new InstanceHost.Ports(
-            publisher(ring, host), host.players().divertedTo(ring), host.journal(),
+            new MasterPublisher(ring), host.players().divertedTo(ring), host.journal(),
             host.events().holdingIn(ring, HeldOutput.EVENT), host.counters(), host.failures()));
     }
 
@@ -55,7 +54,7 @@ final class DivertedPorts
     {
         final RingBuffer ring = ring(MUTED_RING_BYTES);
         final InstanceCounters unread = new InstanceCounters(new Counters());
-        return new DivertedPorts(ring, new InstanceHost.Ports(publisher(ring, host), PlayPublisher.muted(unread),
+        return new DivertedPorts(ring, new InstanceHost.Ports(new MasterPublisher(ring), PlayPublisher.muted(unread),
             Journal.off(), EventRecorder.OFF, unread, (failure) -> {}));
     }
 
@@ -79,13 +78,6 @@ final class DivertedPorts
         spilled.putInt(spilledBytes + Integer.BYTES, typeId);
         spilled.putBytes(spilledBytes + SPILL_HEADER_BYTES, buffer, index, length);
         spilledBytes += SPILL_HEADER_BYTES + length;
-    }
-
-    /** A saved game is restored before the first event tells the level, and no lower level has saved games. */
-    private static MasterPublisher publisher(final RingBuffer ring, final InstanceHost host)
-    {
-        final MasterPublisher direct = host.master();
-        return new MasterPublisher(ring, () -> direct.level() == 0 ? Capability.SAVED_GAMES.level() : direct.level());
     }
 
     private static RingBuffer ring(final int bytes)

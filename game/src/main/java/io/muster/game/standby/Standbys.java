@@ -88,7 +88,7 @@ public final class Standbys
     public void onStarted(final Instance instance, final long nowNs)
     {
         disks.onStarted(instance);
-        if (instances.wantsStandby(instance) && host.master().knowsStandbys())
+        if (instances.wantsStandby(instance))
         {
             primaries.put(instance.id(), new Primary(instance, true, context, nowNs));
         }

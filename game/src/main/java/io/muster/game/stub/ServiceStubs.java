@@ -3,7 +3,6 @@ package io.muster.game.stub;
 import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
 import io.muster.game.runner.ContextLoaders;
-import io.muster.game.runner.Editions;
 import io.muster.game.runner.ServiceMethod;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.service.Notice;
@@ -34,14 +33,12 @@ public final class ServiceStubs
     final List<Class<?>> notices;
 
     /** True if a long beyond 2^53 arrives as a text. */
-    final boolean keepsDigits;
 
     /** The records and enums, each with a name that no other has. */
     final Map<Class<?>, String> names = new LinkedHashMap<>();
 
-    private ServiceStubs(final ServiceSet set, final int edition)
+    private ServiceStubs(final ServiceSet set)
     {
-        keepsDigits = edition > 0;
         services = set.methods().stream().filter(ServiceMethod::isForPlayers).collect(Collectors.groupingBy(
             (it) -> it.label().substring(0, it.label().indexOf('.')), TreeMap::new, Collectors.toList()));
         notices = set.with(Notice.class);
@@ -81,7 +78,7 @@ public final class ServiceStubs
     public static String of(final JarVersion version, final String language)
     {
         return ContextLoaders.call(
-            version, () -> new ServiceStubs(version.services(), Editions.of(version)).sourceIn(language));
+            version, () -> new ServiceStubs(version.services()).sourceIn(language));
     }
 
     private String sourceIn(final String language)

@@ -38,8 +38,7 @@ record TypeScriptStubs(ServiceStubs all)
         // Without the brackets, this key would set the prototype of the object.
         final String key = method.method().getName().replaceFirst("^__proto__$", "['$0']");
         return "    " + key + ": (" + ServiceStubs.join(method.parameters(), ", ", (name, type) ->
-            name + (name.matches(RESERVED) ? "_: " : ": ") + typeOf(type) +
-                (all.kindOf(type).equals("long") && !all.keepsDigits ? " | string" : "")) +
+            name + (name.matches(RESERVED) ? "_: " : ": ") + typeOf(type)) +
             ") => call<" + typeOf(method.result()) + ">('" + method.label() + "'" +
             (values.isEmpty() ? "" : ", { " + values + " }") + "),\n";
     }
@@ -50,7 +49,7 @@ record TypeScriptStubs(ServiceStubs all)
         {
             case "" -> all.names.get(type);
             case "void", "boolean" -> all.kindOf(type);
-            case "long" -> all.keepsDigits ? "number | string" : "number";
+            case "long" -> "number | string";
             case "String" -> "string";
             case "Optional" -> typeOf(ServiceStubs.argumentOf(type, 0)) + " | null";
             case "List" -> "ReadonlyArray<" + typeOf(ServiceStubs.argumentOf(type, 0)) + ">";

@@ -61,7 +61,7 @@ public final class Declarations
             .types(type instanceof TypedGameType<?, ?> typed ? typed.shape().hash() : 0)
             .putGameType(GameTypes.bytesOf(type.name()), 0).startTimeoutMs(type.startTimeoutMs())
             .seatsMin((short)type.seatsMin()).seatsMax((short)type.seatsMax())
-            .edition((short)(EngineType.editionOf(type) | (type instanceof EngineType ? EngineMark.BIT : 0)));
+            .edition((short)(EngineType.markOf(type) | (type instanceof EngineType ? EngineMark.BIT : 0)));
         return bytesOf(message.buffer(), message.limit());
     }
 

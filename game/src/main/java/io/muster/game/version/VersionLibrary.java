@@ -16,10 +16,7 @@ import java.util.stream.Collectors;
 /** The versions that a node has loaded, and those among them that are its own jars. Thread-safe. */
 public final class VersionLibrary implements AutoCloseable
 {
-    /**
-     * Replaced jars that no master lists stay, so that their instances get standbys below feature level 6. Beyond this
-     * number the oldest are dropped.
-     */
+    /** Replaced jars stay until the master lists them, also while it is away. Beyond this number the oldest go. */
     private static final int UNLISTED_MAX = 8;
 
     /** By name, oldest first. */

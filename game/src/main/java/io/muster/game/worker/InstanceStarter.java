@@ -1,8 +1,6 @@
 package io.muster.game.worker;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Capability;
-import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.game.GameParameters;
@@ -19,7 +17,6 @@ import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.PreparedGame;
 import io.muster.game.standby.Standbys;
 import io.muster.game.worker.LoadingInstances.LoadingInstance;
-import io.muster.node.error.ErrorCode;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.Executor;
@@ -65,8 +62,7 @@ final class InstanceStarter
     void on(final StartInstanceDecoder event)
     {
         final long instanceId = event.instanceId();
-        final TickWheel wheel = instances.wheels().forNew(event.gameType(),
-            event.actingVersion() < StartInstanceDecoder.versionSinceVersion() ? Keyword.NONE : event.version());
+        final TickWheel wheel = instances.wheels().forNew(event.gameType(), event.version());
         final int seatsMax = wheel != null && event.seatsMax() == 0 ? wheel.type().seatsMax() : event.seatsMax();
 
         final Origin origin =
@@ -83,13 +79,6 @@ final class InstanceStarter
             event.isPrivate() != BooleanType.TRUE)
         {
             notStarted(instanceId, RefusalCode.CREATE_FORBIDDEN);
-        }
-        else if (!wheel.type().readOnlyCollections().isEmpty() && !host.master().knowsReadOnlyCollections())
-        {
-            host.failures().onError(ErrorCode.VERSION_REFUSED.exception("the game " + wheel.type().name() +
-                " has read-only collections, which need feature level " + Capability.READ_ONLY_COLLECTIONS.level() +
-                "; run ./muster upgrade finalize"));
-            notStarted(instanceId, INSTANCE_NOT_STARTED);
         }
         else if (seatsMax < wheel.type().seatsMin() || seatsMax > wheel.type().seatsMax())
         {
@@ -160,10 +149,7 @@ final class InstanceStarter
     private boolean start(final long instanceId, final TickWheel wheel, final PreparedGame game)
     {
         final Instance instance = new Instance(instanceId, game, host.copy(host.ports()));
-        if (host.master().knowsRandomKeys())
-        {
-            drawKey(instance.random());
-        }
+        drawKey(instance.random());
         final boolean isStarted = instance.start();
         if (isStarted)
         {

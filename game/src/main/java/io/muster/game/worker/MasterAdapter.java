@@ -287,7 +287,7 @@ final class MasterAdapter implements MessageHandler
         {
             host.counters().seatsDeclined.increment();
             host.master().seatDeclined(event.instanceId(), event.userId(), event.eventSeq(),
-                host.master().atLevel(RefusalCode.INSTANCE_ENDED, RefusalCode.NONE), "");
+                RefusalCode.INSTANCE_ENDED, "");
         }
         else
         {
@@ -298,18 +298,16 @@ final class MasterAdapter implements MessageHandler
                 .withGuild(MessageConverter.guild(event.guildId(), event.guildRank()));
             event.wrapTicket(bytes);
             final Player visitor = MessageConverter.withTicket(named, bytes);
-            // A master below level 5 sends the null value, which is negative.
             final Player player = event.accountId() > 0 ? visitor.withAccount(new Account(event.accountId())) : visitor;
             instance.offerSeat(new SeatOffer(
-                event.seat(), player, event.eventSeq(), Math.max(0, event.fence()), journeyOf(event)), nowNs);
+                event.seat(), player, event.eventSeq(), event.fence(), journeyOf(event)), nowNs);
             removeIfGone(instance);
         }
     }
 
     private static Journey journeyOf(final OfferSeatDecoder event)
     {
-        if (event.actingVersion() < OfferSeatDecoder.groupIdSinceVersion() ||
-            event.groupSize() == 0 && event.refusal() == RefusalCode.NONE)
+        if (event.groupSize() == 0 && event.refusal() == RefusalCode.NONE)
         {
             return Journey.NONE;
         }

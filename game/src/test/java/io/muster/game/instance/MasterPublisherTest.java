@@ -53,7 +53,6 @@ class MasterPublisherTest
     {
         final long[] userIds = LongStream.rangeClosed(1, 200).toArray();
         final int[] ranks = IntStream.rangeClosed(1, 200).toArray();
-        publisher.level(5);
         publisher.reportResult(7, userIds, ranks, Arrays.copyOf(Arrays.copyOf(userIds, 112), 200), ranks);
 
         final List<Integer> reported = new ArrayList<>();

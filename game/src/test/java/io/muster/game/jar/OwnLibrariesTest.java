@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The same classes with SLF4J, in a jar without the edition and in a jar with it. */
+/** The same classes with SLF4J, in the jar of an old version and in a new jar that no compiler of Muster has seen. */
 class OwnLibrariesTest
 {
     private static final String SOURCE = """
@@ -85,9 +85,9 @@ class OwnLibrariesTest
         """;
 
     private static Path releasedJar;
-    private static Path editionJar;
+    private static Path newJar;
     private static GameType released;
-    private static GameType edition;
+    private static GameType today;
 
     private final List<String> lines = new ArrayList<>();
 
@@ -101,15 +101,15 @@ class OwnLibrariesTest
         files.put("author/Toy$Age.class", new String(files.get("author/Toy$Age.class"), ISO_8859_1)
             .replace("newer", "older").getBytes(ISO_8859_1));
         ZipFiles.write(releasedJar, files);
-        editionJar = ToyJar.withEdition(releasedJar, folder.resolve("edition.jar"));
-        released = new GameJar(releasedJar).types().get(0);
-        edition = new GameJar(editionJar).types().get(0);
+        newJar = ToyJar.withManifest(releasedJar, folder.resolve("new.jar"));
+        released = GameJar.load(releasedJar, "the old version").get(0);
+        today = new GameJar(newJar).types().get(0);
     }
 
     @Test
     void shouldSeeOnlyTheJdkTheApiAndAgronaBesideTheJar() throws ClassNotFoundException
     {
-        final ClassLoader loader = JarVersion.of(edition);
+        final ClassLoader loader = JarVersion.of(today);
 
         assertSame(loader, loader.loadClass("org.slf4j.Logger").getClassLoader());
         for (final Class<?> shared : List.of(java.sql.Date.class, GameType.class, org.agrona.BitUtil.class))
@@ -125,42 +125,44 @@ class OwnLibrariesTest
     @Test
     void shouldFindOnlyItsOwnResourcesAndProvidersAndThoseOfTheJdk() throws IOException
     {
-        final ClassLoader loader = JarVersion.of(edition);
+        final ClassLoader loader = JarVersion.of(today);
 
         assertNull(loader.getResource("log4j2.component.properties"));
         assertNotNull(loader.getResource("java/lang/String.class"));
         assertEquals(1, Collections.list(loader.getResources("META-INF/services/" + GameType.class.getName())).size());
-        assertEquals(0L, obey(editionJar, "providers"));
-        assertEquals(1L, obey(releasedJar, "providers"));
-        assertTrue(obey(editionJar, "random").toString().endsWith("L64X128MixRandom"));
+        assertEquals(0L, obey(newJar, "providers"));
+        assertEquals(1L, obey(released, "providers"));
+        assertTrue(obey(newJar, "random").toString().endsWith("L64X128MixRandom"));
     }
 
     @Test
-    void shouldGiveAJarWithoutTheEditionTheLibrariesOfTheNodeAndNameThem()
+    void shouldGiveAnOldVersionTheLibrariesOfTheNode()
     {
-        final List<String> warnings = LibraryWarnings.of(releasedJar);
-
         assertSame(org.HdrHistogram.Histogram.class, obey(released, "node"));
         assertEquals(List.of(false, false), obey(released, "slf4j"));
-        assertTrue(warnings.get(0).matches("M1180 the server's slf4j-api-[0-9.]+ replaces .*"), warnings::toString);
-        assertTrue(warnings.get(1).contains("Multi-Release: true"), warnings::toString);
-        assertEquals(List.of(), LibraryWarnings.of(editionJar));
+    }
+
+    @Test
+    void shouldNameIgnoredClassesOfNewerJavaVersions()
+    {
+        assertTrue(LibraryWarnings.of(releasedJar).get(0).contains("Multi-Release: true"));
+        assertEquals(List.of(), LibraryWarnings.of(newJar));
     }
 
     @Test
     void shouldNameAClassThatOnlyTheNodeHas()
     {
-        final String warning = LibraryWarnings.ofMissing(editionJar, List.of("author.Toy$Type")).orElseThrow();
+        final String warning = LibraryWarnings.ofMissing(newJar, List.of("author.Toy$Type")).orElseThrow();
 
         assertTrue(warning.contains("use: org.HdrHistogram.Histogram;"), warning);
-        assertThrows(NoClassDefFoundError.class, () -> obey(edition, "node"));
+        assertThrows(NoClassDefFoundError.class, () -> obey(today, "node"));
     }
 
     /** A closed loader defines no further class. */
     @Test
     void shouldPreloadOnlyTheClassesOfLibrariesThatTheGameCanReach() throws ClassNotFoundException
     {
-        final List<GameType> types = new GameJar(editionJar).types();
+        final List<GameType> types = new GameJar(newJar).types();
         final JarVersion loader = JarVersion.of(types.get(0));
 
         JarVersion.preloadLibraries(types);
@@ -173,15 +175,15 @@ class OwnLibrariesTest
     @Test
     void shouldRunTheNewerClassOfAMultiReleaseJar()
     {
-        assertEquals("newer", obey(edition, "age"));
+        assertEquals("newer", obey(today, "age"));
         assertEquals("older", obey(released, "age"));
     }
 
     @Test
-    void shouldComputeWithStrictMathOnlyWithTheEdition()
+    void shouldComputeWithStrictMathUnlessTheVersionIsOld()
     {
-        assertSameResults((x) -> StrictMath.sin(x) * StrictMath.pow(0.99, x) + StrictMath.exp(-x), edition, "call");
-        assertSameResults(StrictMath::cos, edition, "reference");
+        assertSameResults((x) -> StrictMath.sin(x) * StrictMath.pow(0.99, x) + StrictMath.exp(-x), today, "call");
+        assertSameResults(StrictMath::cos, today, "reference");
         assertSameResults((x) -> Math.sin(x) * Math.pow(0.99, x) + Math.exp(-x), released, "call");
         assertSameResults(Math::cos, released, "reference");
     }
@@ -189,18 +191,18 @@ class OwnLibrariesTest
     @Test
     void shouldPassTheLinesOfBothKindsOfLoggerToTheLogOfTheThread()
     {
-        obey(edition, "system");
+        obey(today, "system");
 
-        assertEquals(List.of(false, true), obey(edition, "slf4j"));
+        assertEquals(List.of(false, true), obey(today, "slf4j"));
         assertEquals(List.of("INFO Hall: Ann enters", "INFO Toy: Ann has [1, 2] of 3", "WARN Toy: Bob fell",
             "\tjava.lang.Exception: lost", "ERROR Toy: {}", "\tjava.lang.Exception: lost", "INFO Toy: gold=7 sold"),
             lines);
     }
 
     @Test
-    void shouldPassTheLinesOfJavaUtilLoggingOnlyWithTheEdition()
+    void shouldPassTheLinesOfJavaUtilLoggingUnlessTheVersionIsOld()
     {
-        obey(edition, "jul");
+        obey(today, "jul");
 
         assertEquals(List.of("WARN Gate: A\\nnn knocks", "ERROR global: shut", "INFO global: it's open"), lines);
         assertNull(java.util.logging.LogManager.getLogManager().getLogger("a.Gate"));

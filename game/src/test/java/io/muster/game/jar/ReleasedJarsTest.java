@@ -43,7 +43,7 @@ class ReleasedJarsTest
     @ValueSource(strings = {"85d26fa", "25af58f2", "93ca4c75"})
     void shouldRehearseAGameAsItsReleaseDid(final String release) throws Exception
     {
-        final List<GameType> types = GameJarLoader.load(file(release, "roll.jar"), "the jar");
+        final List<GameType> types = GameJar.load(file(release, "roll.jar"), "the jar");
 
         assertEquals(Files.readString(file(release, "rehearsal.txt")), ((Supplier<?>)types.get(0)).get());
     }
@@ -55,14 +55,8 @@ class ReleasedJarsTest
     {
         final Path jar = file(release, project.toLowerCase(Locale.ROOT) + ".jar");
 
-        assertRehearsesTyped(release, project, GameJarLoader.load(jar, "the jar").get(0).getClass().getClassLoader());
-    }
-
-    @Test
-    void shouldCompileTheSourceOfATypedGame() throws Exception
-    {
-        assertCompilesTyped("25af58f2", "Tavern",
-            Stream.of(file("25af58f2", "Tavern.java"), file("25af58f2", "TavernRehearsal.java")));
+        assertEquals(Files.readString(file(release, project.toLowerCase(Locale.ROOT) + ".txt")),
+            rehearse(project, JarVersion.of(GameJar.load(jar, "the jar").get(0))));
     }
 
     @Test
@@ -73,32 +67,30 @@ class ReleasedJarsTest
 
         try (Stream<Path> sources = Files.list(file("93ca4c75", "market/src/main/java/games/market")))
         {
-            assertCompilesTyped("93ca4c75", "Market", sources.sorted());
+            compileTyped(sources.sorted());
+        }
+
+        try (URLClassLoader loader = loader(getClass().getClassLoader(), folder))
+        {
+            // Today's rules also mark the version after which the steps of a document have only added fields.
+            assertEquals(Files.readString(file("93ca4c75", "market.txt")).replace(":2}", ":2,\"$adds\":2}"),
+                rehearse("Market", loader));
         }
     }
 
-    private void assertCompilesTyped(final String release, final String project, final Stream<Path> sources)
-        throws Exception
+    private void compileTyped(final Stream<Path> sources) throws Exception
     {
         final Stream<String> options = Stream.of("-implicit:none",
             "-processor", RulesCompiler.class.getName(), "-d", folder.toString(),
             "-cp", locationOf(GameType.class) + File.pathSeparator + locationOf(DirectBuffer.class));
         assertEquals(0, ToolProvider.findFirst("javac").orElseThrow()
             .run(System.out, System.err, Stream.concat(options, sources.map(Path::toString)).toArray(String[]::new)));
-
-        try (URLClassLoader loader = loader(getClass().getClassLoader(), folder))
-        {
-            assertRehearsesTyped(release, project, loader);
-        }
     }
 
-    private static void assertRehearsesTyped(final String release, final String project, final ClassLoader loader)
-        throws Exception
+    private static Object rehearse(final String project, final ClassLoader loader) throws Exception
     {
-        final String name = project.toLowerCase(Locale.ROOT);
-        final Class<?> rehearsal = loader.loadClass("games." + name + "." + project + "Rehearsal");
-        assertEquals(Files.readString(file(release, name + ".txt")),
-            ((Supplier<?>)rehearsal.getConstructor().newInstance()).get());
+        final String name = "games." + project.toLowerCase(Locale.ROOT) + "." + project + "Rehearsal";
+        return ((Supplier<?>)loader.loadClass(name).getConstructor().newInstance()).get();
     }
 
     @Test

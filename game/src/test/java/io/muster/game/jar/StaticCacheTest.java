@@ -25,7 +25,7 @@ class StaticCacheTest
         import io.muster.game.typed.*;
         import java.util.*;
         import java.util.function.*;
-        @io.muster.game.Edition(1) @Rules(name = "toy", seatsMax = 1)
+        @Rules(name = "toy", seatsMax = 1)
         public class Toy extends TypedGame<Toy.World>
         {
             public static class Levels implements IntFunction<int[]>

@@ -1,7 +1,6 @@
 package io.muster.game.jar;
 
 import io.muster.game.GameType;
-import io.muster.game.runner.Editions;
 import io.muster.node.version.ZipFiles;
 
 import java.io.IOException;
@@ -53,11 +52,10 @@ final class ToyJar
         }
     }
 
-    /** Writes a copy of a jar with the edition and with the manifest of a new project, and returns the copy. */
-    static Path withEdition(final Path jar, final Path copy)
+    /** Writes a copy of a jar with the manifest of a new project, and returns the copy. */
+    static Path withManifest(final Path jar, final Path copy)
     {
         final Map<String, byte[]> files = ZipFiles.read(jar, (path) -> true, 1 << 24);
-        files.put(Editions.FILE, "1 author".getBytes(StandardCharsets.UTF_8));
         files.put("META-INF/MANIFEST.MF", "Multi-Release: true\n".getBytes(StandardCharsets.UTF_8));
         ZipFiles.write(copy, files);
         return copy;

@@ -3,7 +3,6 @@ package io.muster.game.standby;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceLimits;
-import io.muster.game.instance.MasterPublisher;
 import io.muster.game.journal.Journal;
 import io.muster.game.output.OutputLimits;
 import io.muster.game.worker.WorkerChannel;
@@ -23,24 +22,6 @@ class DivertedPortsTest
     private final InstanceHost host = new InstanceHost(
         new InstanceLimits(1, 1, new OutputLimits(16 * 1024, 16 * 1024, 1 << 20), 1, 1, 1), channel.commands(),
         channel.toPlayers(), Journal.off(), new InstanceCounters(new Counters()), (failure) -> {});
-    private final List<MasterPublisher> diverted =
-        List.of(DivertedPorts.held(host).ports.master(), DivertedPorts.muted(host).ports.master());
-
-    @Test
-    void shouldFollowTheLevelOfTheMaster()
-    {
-        host.master().level(5);
-        assertEquals(List.of(5, 5), levels());
-
-        host.master().level(7);
-        assertEquals(List.of(7, 7), levels());
-    }
-
-    @Test
-    void shouldHaveTheFirstLevelOfSavedGamesBeforeAnyEvent()
-    {
-        assertEquals(List.of(6, 6), levels());
-    }
 
     @Test
     void shouldPassATickThatIsLargerThanItsRingInOrder()
@@ -54,10 +35,5 @@ class DivertedPortsTest
         held.drain((node, buffer, index, length) -> drained.add(node));
 
         assertEquals(nodes, drained);
-    }
-
-    private List<Integer> levels()
-    {
-        return diverted.stream().map(MasterPublisher::level).toList();
     }
 }

@@ -87,17 +87,8 @@ class FairStartTest
         assertFalse(drawn.contains(new GameRandom(1).nextLong()));
     }
 
-    @Test
-    void shouldUseTheSeedWhileAStandbyMayHaveTheEarlierBuild()
-    {
-        fixture.startAtLevel(5, 1, "cards");
-        fixture.work();
-
-        assertEquals(List.of(new GameRandom(1).nextLong()), drawn);
-    }
-
     @ParameterizedTest
-    @CsvSource({ "5, 1", "5, 10", "6, 1", "6, 10" })
+    @CsvSource({ "7, 1", "7, 10", "8, 1", "8, 10" })
     void shouldReplayFromTheStartAndFromAState(final int level, final long fromStep, @TempDir final Path dir)
     {
         final TestCapture capture = new TestCapture(dir);

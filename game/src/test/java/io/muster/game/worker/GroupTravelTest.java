@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
@@ -267,15 +268,17 @@ class GroupTravelTest
         assertEquals(List.of("over 1 INSTANCE_ENDED", ADA_HANDED, "ended 1 INSTANCE_ENDED"), worker.commands());
     }
 
-    @Test
-    void shouldEndAtOnceAfterASingleTransferWithoutTheEdition()
+    @ParameterizedTest
+    @CsvSource({ "7, true", "8, false" })
+    void shouldEndAnOldJarBeforeASingleTransferOnlyAsTheLastReleaseDoes(final int level, final boolean endsAtOnce)
     {
-        worker = new TravelFixture(game, capture.journal(), false);
-        start("ada");
+        worker = new TravelFixture(game, capture.journal(), true);
+        worker.node.startAtLevel(level, 1, "portal");
+        worker.seat("ada");
 
         worker.input("home end");
 
-        assertEquals(List.of("terminate"), game.take());
+        assertEquals(endsAtOnce, game.take().contains("terminate"));
     }
 
     @Test

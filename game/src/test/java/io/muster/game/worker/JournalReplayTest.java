@@ -11,6 +11,7 @@ import io.muster.game.Player;
 import io.muster.game.Stage;
 import io.muster.game.journal.JournalException;
 import io.muster.game.journal.JournalReplay;
+import io.muster.game.old.InstanceRules;
 import io.muster.game.samples.Arena;
 import io.muster.game.samples.ConnectFour;
 import org.agrona.DirectBuffer;
@@ -92,20 +93,19 @@ class JournalReplayTest
         assertTrue(calls > 2_500 * INSTANCES / 40, calls + " calls");
     }
 
-    /** The format of a typed game's snapshots depends on the level. A standby is seeded with such a state too. */
+    /** The format of a typed game's snapshots depends on its rules. A standby is seeded with such a state too. */
     @Test
-    void shouldReplayAnInstanceAtTheFeatureLevelOfItsStart()
+    void shouldReplayAnInstanceUnderTheRulesOfItsStart()
     {
-        final List<Integer> levels = List.of(5, 6, 7);
+        final List<Integer> levels = List.of(7, 8);
         levels.forEach((level) -> fixture.startAtLevel(level, level, arena.name()));
         fixture.advance(2_500);
         capture.flush();
 
         for (final int level : levels)
         {
-            assertEquals(level, capture.replay(level, List.of(arena), 1).stage().exactFeatureLevel());
-            assertEquals(level, capture.replay(level, List.of(arena), 2).stage().exactFeatureLevel());
-            assertEquals(Math.min(6, level), capture.replay(level, List.of(arena), 1).stage().featureLevel());
+            assertEquals(level, InstanceRules.recordedOf(capture.replay(level, List.of(arena), 1).stage()));
+            assertEquals(level, InstanceRules.recordedOf(capture.replay(level, List.of(arena), 2).stage()));
         }
     }
 

@@ -126,16 +126,6 @@ class RoomsTest
         assertCommands("result seats players 11=2 released 0", "released 11 REMOVED_BY_GAME");
     }
 
-    @Test
-    void shouldReportOnlyTheAttributesAndRankSeatsBelowLevelFive()
-    {
-        fixture.lowerLevel();
-        act((stage) -> stage.room().lock(true));
-        act((stage) -> stage.result(Map.of(game.players.get(0), 1)));
-
-        assertCommands("result seats 1 0 players");
-    }
-
     private void act(final Consumer<Stage> action)
     {
         game.atNextTick(action);

@@ -230,22 +230,6 @@ class SeatClosingTest
             List.of("join 3 cat", "node stopping", "join 3 dan"), fixture.scriptedGames.created.get(1).received);
     }
 
-    @Test
-    void shouldEndAllSeatsTogetherBelowLevelFive()
-    {
-        fixture.lowerLevel();
-        fixture.input(GAME, ANN, 1, "b!");
-        fixture.input(GAME, ANN, 2, "q");
-        fixture.advance(100);
-        fixture.ack(GAME, ANN, 1);
-        fixture.advance(100);
-        assertCommands();
-
-        fixture.ack(GAME, BOB, 1);
-        fixture.work();
-        assertCommands("ended 7 INSTANCE_ENDED");
-    }
-
     private void assertCommands(final String... expected)
     {
         assertEquals(List.of(expected), fixture.commands());

@@ -14,12 +14,11 @@ import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.game.Destination;
 import io.muster.game.GameType;
 import io.muster.game.journal.Journal;
+import io.muster.game.old.JarMark;
 import io.muster.game.store.Journey;
 import org.agrona.DirectBuffer;
 
 import java.lang.reflect.Proxy;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -27,26 +26,43 @@ import java.util.List;
 /** A worker with the {@link PortalGame} as instance 1, and the master's messages about transfers. */
 final class TravelFixture
 {
-    /** A node reads the edition from the loader of a game's type. */
-    private static final ClassLoader EDITION = new URLClassLoader(
-        new URL[]{ TravelFixture.class.getResource("/edition/") }, TravelFixture.class.getClassLoader());
-
     final PortalGame.Type type;
     final WorkerFixture node;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private long inputSeq;
 
-    TravelFixture(final PortalGame.Type type, final Journal journal)
+    /** A node asks the loader of a game's type whether its jar is old. */
+    private static final class OldLoader extends ClassLoader implements JarMark.Loader
     {
-        this(type, journal, true);
+        OldLoader()
+        {
+            super(TravelFixture.class.getClassLoader());
+        }
+
+        @Override
+        public boolean isOld()
+        {
+            return true;
+        }
+
+        @Override
+        public boolean lists(final String className)
+        {
+            return true;
+        }
     }
 
-    TravelFixture(final PortalGame.Type type, final Journal journal, final boolean hasEdition)
+    TravelFixture(final PortalGame.Type type, final Journal journal)
+    {
+        this(type, journal, false);
+    }
+
+    TravelFixture(final PortalGame.Type type, final Journal journal, final boolean isOldJar)
     {
         this.type = type;
-        node = new WorkerFixture(WorkerFixture.LIMITS, journal, !hasEdition ? type : (GameType)Proxy.newProxyInstance(
-            EDITION, new Class<?>[]{ GameType.class }, (proxy, method, values) -> method.invoke(type, values)));
+        node = new WorkerFixture(WorkerFixture.LIMITS, journal, !isOldJar ? type : (GameType)Proxy.newProxyInstance(
+            new OldLoader(), new Class<?>[]{ GameType.class }, (proxy, method, values) -> method.invoke(type, values)));
         node.summary = TravelFixture::summaryOf;
     }
 

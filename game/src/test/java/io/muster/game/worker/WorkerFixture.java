@@ -110,14 +110,6 @@ final class WorkerFixture
         packet(NODE, messages.flushSeat(NODE, instanceId, userId, inputSeq, reason));
     }
 
-    /** Sends an event that changes nothing, as a master at feature level 4 does. */
-    void lowerLevel()
-    {
-        final int length = messages.stopInstance(Long.MAX_VALUE);
-        new MessageHeaderEncoder().wrap(messages.buffer, 0).version(4);
-        event(length);
-    }
-
     void offer(final long instanceId, final long userId, final int seat, final String name)
     {
         event(messages.offerSeat(instanceId, userId, seat, name));

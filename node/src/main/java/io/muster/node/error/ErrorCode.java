@@ -475,6 +475,8 @@ public enum ErrorCode
         "the output of an engine server"),
     VERSION_REFUSED(1305, ErrorCode.REFUSED, "the cluster has refused the change of its version; nothing was changed",
         ""),
+    JAR_OUTDATED(1610, ErrorCode.REFUSED, "an earlier release has compiled the jar of a game without today's checks",
+        "build the project again; versions that are stored already still run and roll back"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

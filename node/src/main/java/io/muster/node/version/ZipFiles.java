@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -53,6 +54,13 @@ public final class ZipFiles
     public static void write(final Path file, final Set<String> paths, final Function<String, FileContent> contents)
     {
         write(file, paths, contents, Deflater.DEFAULT_COMPRESSION);
+    }
+
+    /** Writes a copy of a zip with one more file. */
+    public static void writeWith(final Path file, final ZipFile zip, final String added, final byte[] bytes)
+    {
+        write(file, Stream.concat(zip.stream().map(ZipEntry::getName), Stream.of(added)).collect(Collectors.toSet()),
+            (path) -> path.equals(added) ? (out) -> out.write(bytes) : (out) -> copy(zip, zip.getEntry(path), out));
     }
 
     private static void write(

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.MessageLists;
 import io.muster.game.Config;
-import io.muster.game.runner.Editions;
+import io.muster.game.old.JarMark;
 import io.muster.match.json.JsonDocument;
 import io.muster.match.json.JsonValue;
 import io.muster.match.language.QueueDefinition;
@@ -55,6 +55,8 @@ public final class Bundle
     private final List<String> warnings = new ArrayList<>();
     private final PageIndex page;
     private final boolean hasEngineServers;
+    /** False for a jar that may have been accepted with a repeated key. */
+    private final boolean refusesDoubt;
 
     /** The fields of an area, as the admin API has them. */
     record AreaFile(
@@ -78,9 +80,8 @@ public final class Bundle
             page = PageIndex.ofAll(file);
             page.files().keySet().forEach((path) -> requireInside(path.replaceFirst("^muster/\\w+/", "")));
             hasEngineServers = zip.stream().anyMatch((it) -> it.getName().startsWith(ROOT + "engine-servers/"));
-            final boolean hasEdition = zip.getEntry(Editions.FILE) != null;
-            final BiConsumer<String, byte[]> reader =
-                isStored ? this::defineStored : (path, bytes) -> define(path, bytes, hasEdition);
+            refusesDoubt = !isStored && (JarMark.isIn(zip) || JarMark.isDueFor(zip));
+            final BiConsumer<String, byte[]> reader = isStored ? this::defineStored : this::define;
             ZipFiles.read(file, (path) -> isIn(QUEUES, path) || isIn(AREAS, path), TEXT_BYTES_MAX).forEach(reader);
             // No record reads a larger file.
             ZipFiles.read(file, (path) -> isIn(CONFIG, path) && zip.getEntry(path).getSize() <= Config.BYTES_MAX,
@@ -142,7 +143,7 @@ public final class Bundle
     {
         try
         {
-            define(path, bytes, false);
+            define(path, bytes);
         }
         catch (final CodedException ex)
         {
@@ -150,7 +151,7 @@ public final class Bundle
         }
     }
 
-    private void define(final String path, final byte[] bytes, final boolean hasEdition)
+    private void define(final String path, final byte[] bytes)
     {
         final String file = path.substring(ROOT.length());
         final String name = file.substring(file.indexOf('/') + 1, file.length() - JSON.length());
@@ -160,7 +161,7 @@ public final class Bundle
             {
                 queues.put(name, QueueRegistry.read(new JsonDocument(file, bytes)));
                 queues.get(name).notes.stream().filter((note) -> note.contains(JsonValue.REPEATED))
-                    .forEach((note) -> doubt(note, hasEdition));
+                    .forEach((note) -> doubt(note, refusesDoubt));
                 definitions.add(CommandPublisher.messageOf(QueueRegistry.nameOf(name), queues.get(name)));
             }
             else if (path.startsWith(AREAS))

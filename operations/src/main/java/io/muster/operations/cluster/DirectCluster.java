@@ -191,9 +191,7 @@ public final class DirectCluster implements Cluster
     @Override
     public String upload(final Path bundle)
     {
-        versions().requireLevel();
-        versions().read(bundle);
-        return cluster.versions().storeBundle(bundle);
+        return versions().upload(bundle);
     }
 
     @Override

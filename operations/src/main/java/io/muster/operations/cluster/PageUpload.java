@@ -1,6 +1,5 @@
 package io.muster.operations.cluster;
 
-import io.muster.codecs.Capability;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.version.PageContent;
@@ -56,13 +55,6 @@ public final class PageUpload
         this.progress = progress;
     }
 
-    /** True if a cluster takes pages outside their bundles. */
-    public static boolean isPossible(final Cluster cluster)
-    {
-        return cluster.call(ClusterCall.UPGRADE, Cluster.arguments()).path("featureLevel").asInt() >=
-            Capability.LARGE_PAGES.level();
-    }
-
     /**
      * Sends the page of a bundle, if that page is outside the bundle. No version changes by this.
      *
@@ -84,11 +76,6 @@ public final class PageUpload
         if (PageIndex.of(bundle, PageIndex.BUILDS_ENTRY).isEmpty())
         {
             return Optional.empty();
-        }
-        if (!isPossible(cluster))
-        {
-            throw ErrorCode.VERSION_REFUSED.exception("engine servers need feature level " +
-                Capability.ENGINE_SERVERS.level() + "; run ./muster upgrade finalize");
         }
         return send(cluster::store, bundle, PageIndex.BUILDS_ENTRY, files, progress);
     }

@@ -81,24 +81,20 @@ public final class PortableJar
         jar.flush();
     }
 
-    /**
-     * Does for any jar what {@link Cluster#upload} does for a bundle. Below the feature level of large pages, the page
-     * stays inside the bundle.
-     */
+    /** Does for any jar what {@link Cluster#upload} does for a bundle. */
     public static String upload(final Cluster cluster, final Path jar)
     {
         if (!is(jar))
         {
             return cluster.upload(jar);
         }
-        final boolean isOutside = PageUpload.isPossible(cluster);
         final Set<String> all = ZipFiles.checksums(jar).keySet();
         return VersionFile.withScratch((bundle) ->
         {
             try (ZipFile zip = ZipFiles.open(jar))
             {
                 final Set<String> paths = zip.stream().map(ZipEntry::getName)
-                    .filter((path) -> isOutside ? !isListed(path, all) : !path.equals(PageIndex.ENTRY))
+                    .filter((path) -> !isListed(path, all))
                     .collect(Collectors.toSet());
                 Bundle.requireSize(paths.size(), paths.stream().mapToLong((it) -> zip.getEntry(it).getSize()).sum());
                 ZipFiles.write(bundle, paths, (path) -> (out) -> ZipFiles.copy(zip, zip.getEntry(path), out));

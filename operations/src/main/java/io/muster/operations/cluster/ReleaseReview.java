@@ -2,7 +2,7 @@ package io.muster.operations.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.codecs.Capability;
+import io.muster.game.old.JarMark;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.thread.DaemonThreads;
@@ -52,21 +52,17 @@ final class ReleaseReview
     private final LocalCluster cluster;
     private final WorldCalls world;
     private final List<ObjectNode> versions;
-    private final long level;
-    private final boolean hasLevel;
     private ShapeHistory history = new ShapeHistory(List.of());
     private boolean isHistoryRead;
     private ReleaseCheck check;
     private boolean isRefused;
 
     /** @param versions the rows of the master's table. */
-    ReleaseReview(final LocalCluster cluster, final WorldCalls world, final List<ObjectNode> versions, final long level)
+    ReleaseReview(final LocalCluster cluster, final WorldCalls world, final List<ObjectNode> versions)
     {
         this.cluster = cluster;
         this.world = world;
         this.versions = versions;
-        this.level = level;
-        hasLevel = level >= Capability.RELEASE_SHAPES.level();
     }
 
     /** Returns the name of the current version, or an empty text. */
@@ -85,37 +81,17 @@ final class ReleaseReview
      * Checks a deployment.
      *
      * @param isEdit true if the bundle was made from the current version, as {@code config put} does.
-     * @throws CodedException VERSION_REFUSED if the feature level lacks a feature that the bundle uses.
+     * @throws CodedException JAR_OUTDATED for an old jar, unless the cluster has run its code as a version.
      */
     ReleaseReview ofDeployment(final String name, final boolean isTrial, final boolean isEdit)
     {
         final VersionShapes next = describe(List.of(name));
         Optional.ofNullable(lastDeployed.get()).ifPresent((it) -> described.putIfAbsent(it.getKey(), it.getValue()));
         lastDeployed = new SoftReference<>(gaps.isEmpty() ? Map.entry(name, described.get(name)) : null);
-        if (next.edition() > 0 && !hasLevel)
+        if (next.isOutdated() && !in("current|trial|former|withdrawn").contains(name) &&
+            !(isEdit && next.hasCodeOf(running())))
         {
-            throw ErrorCode.VERSION_REFUSED.exception("edition " + next.edition() + " needs feature level " +
-                Capability.RELEASE_SHAPES.level() + "; run ./muster upgrade finalize, or remove @Edition");
-        }
-        if (next.hasFormerNames() && !hasLevel)
-        {
-            throw ErrorCode.VERSION_REFUSED.exception("@Formerly needs feature level " +
-                Capability.RELEASE_SHAPES.level() + "; run ./muster upgrade finalize");
-        }
-        if (next.hasHooksOfLevelSeven() && level < Capability.SHARED_OWNERS.level())
-        {
-            throw ErrorCode.VERSION_REFUSED.exception("shared owners and purchases need feature level " +
-                Capability.SHARED_OWNERS.level() + "; run ./muster upgrade finalize");
-        }
-        if (next.hasEngineServers() && level < Capability.ENGINE_SERVERS.level())
-        {
-            throw ErrorCode.VERSION_REFUSED.exception("engine servers need feature level " +
-                Capability.ENGINE_SERVERS.level() + "; run ./muster upgrade finalize");
-        }
-        if (next.hasReadOnlyCollections() && level < Capability.READ_ONLY_COLLECTIONS.level())
-        {
-            throw ErrorCode.VERSION_REFUSED.exception("read-only collections need feature level " +
-                Capability.READ_ONLY_COLLECTIONS.level() + "; run ./muster upgrade finalize");
+            throw ErrorCode.JAR_OUTDATED.exception(JarMark.UPGRADE_STEP);
         }
         if (!gaps.isEmpty())
         {
@@ -204,10 +180,6 @@ final class ReleaseReview
 
     private void readHistory(final long seconds, final boolean isNeeded)
     {
-        if (!hasLevel)
-        {
-            return;
-        }
         final ExecutorService thread = DaemonThreads.scheduled("shape-history");
         try
         {
@@ -230,7 +202,7 @@ final class ReleaseReview
         }
     }
 
-    /** The history lacks what was deployed at a lower level, or while the store was away. */
+    /** The history lacks what was deployed by an earlier release, or while the store was away. */
     private void addListed()
     {
         for (final String name : in("former|withdrawn|trial|" + (current().isEmpty() ? "jar" : "current")))

@@ -2,13 +2,13 @@ package io.muster.operations.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeVersionEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.VersionAction;
+import io.muster.game.old.JarMark;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -16,6 +16,7 @@ import io.muster.node.version.PageContent;
 import io.muster.node.version.PageIndex;
 import io.muster.node.version.PageTransfer;
 import io.muster.node.version.VersionFile;
+import io.muster.node.version.ZipFiles;
 import io.muster.operations.cluster.world.WorldCalls;
 import io.muster.operations.find.Records;
 import io.muster.operations.find.Replicas;
@@ -28,6 +29,7 @@ import io.muster.operations.operate.OperationProgress;
 import io.muster.operations.operate.OperationRequest;
 import io.muster.operations.operate.OperationTarget;
 import io.muster.operations.operate.Operations;
+import io.muster.operations.release.VersionShapes;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.io.IOException;
@@ -43,6 +45,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 
 /** Lists the versions of the games, and plans deployments and rollbacks. The result of each is a sentence. */
 final class VersionChanges
@@ -59,7 +62,6 @@ final class VersionChanges
     private final LocalCluster cluster;
     private final Supplier<LocalCluster> processes;
     private final WorldCalls world;
-    private long level;
 
     /** @param processes returns the nodes whose names are known. */
     VersionChanges(final LocalCluster cluster, final Supplier<LocalCluster> processes, final WorldCalls world)
@@ -72,10 +74,6 @@ final class VersionChanges
     /** Returns the versions with the names of their games, newest first. */
     List<ObjectNode> list()
     {
-        if (level() < Capability.VERSIONS.level())
-        {
-            return List.of();
-        }
         final List<ObjectNode> games = records().all("games", "");
         final List<ObjectNode> versions = new ArrayList<>(records().all("versions", ""));
         versions.sort(Comparator.comparingLong((row) -> -row.path("number").asLong()));
@@ -85,30 +83,9 @@ final class VersionChanges
         return versions;
     }
 
-    /** Asks the masters once, since each question waits for a master that hangs. */
-    private long level()
-    {
-        level = level > 0 ? level :
-            cluster.nodes(ProcessKind.MASTER).stream().flatMap((master) -> cluster.status(master).stream())
-            .mapToLong((status) -> status.number(NodeStatus.FEATURE_LEVEL)).max()
-            .orElseThrow(() -> ErrorCode.REPLICAS_UNREACHABLE.exception("no master replies"));
-        return level;
-    }
-
-    /** @throws CodedException VERSION_REFUSED if the feature level has no versions. */
-    void requireLevel()
-    {
-        if (level() < Capability.VERSIONS.level())
-        {
-            throw ErrorCode.VERSION_REFUSED.exception(
-                "versions need feature level " + Capability.VERSIONS.level() + "; see ./muster upgrade finalize");
-        }
-    }
-
     /** A change whose console has died must not keep out the next one, which may be an urgent rollback. */
     private void prepare()
     {
-        requireLevel();
         final OperationClient operations = new OperationClient(cluster);
         operations.find("state=paused", Operations.ACTIVE_MAX).stream()
             .filter((it) -> it.kind().matches("deploy|rollback"))
@@ -133,24 +110,56 @@ final class VersionChanges
         return find("state=" + state).map((row) -> row.path("version").asText()).orElse("");
     }
 
+    /** Checks and stores a bundle, and returns its name. A new jar that no compiler has seen gets the mark. */
+    String upload(final Path file)
+    {
+        read(file);
+        try (ZipFile zip = ZipFiles.open(file))
+        {
+            // A change of balance data must keep the rules of the current version.
+            if (!JarMark.isDueFor(zip) || isAccepted(file) || review().running().hasCodeOf(VersionShapes.of(file)))
+            {
+                return cluster.versions().storeBundle(file);
+            }
+            return VersionFile.withScratch((marked) ->
+            {
+                ZipFiles.writeWith(marked, zip, JarMark.FILE, JarMark.bytes());
+                return cluster.versions().storeBundle(marked);
+            });
+        }
+        catch (final IOException ex)
+        {
+            throw unreadable(file, ex);
+        }
+    }
+
     /** Checks a bundle, unless the masters have its definitions from an earlier deployment. */
-    Bundle read(final Path file)
+    private Bundle read(final Path file)
+    {
+        return isAccepted(file) ? Bundle.accepted(file) : new Bundle(file);
+    }
+
+    private boolean isAccepted(final Path file)
     {
         try
         {
             return find("version=" + Keyword.text(VersionFile.versionOf(file)))
-                .filter((row) -> row.path("state").asText().matches("current|trial|former|withdrawn")).isPresent() ?
-                Bundle.accepted(file) : new Bundle(file);
+                .filter((row) -> row.path("state").asText().matches("current|trial|former|withdrawn")).isPresent();
         }
         catch (final IOException ex)
         {
-            throw ErrorCode.VERSION_INCOMPLETE.exception("cannot read " + file + ": " + ex.getMessage(), ex);
+            throw unreadable(file, ex);
         }
+    }
+
+    private static CodedException unreadable(final Path file, final IOException ex)
+    {
+        return ErrorCode.VERSION_INCOMPLETE.exception("cannot read " + file + ": " + ex.getMessage(), ex);
     }
 
     ReleaseReview review()
     {
-        return new ReleaseReview(cluster, world, list(), level());
+        return new ReleaseReview(cluster, world, list());
     }
 
     private ReleaseReview reviewOf(final String name, final JsonNode change)
@@ -208,11 +217,6 @@ final class VersionChanges
 
     private void requireStored(final PageIndex page)
     {
-        if (level() < Capability.LARGE_PAGES.level())
-        {
-            throw ErrorCode.VERSION_REFUSED.exception("a page or a build outside its jar needs feature level " +
-                Capability.LARGE_PAGES.level() + "; see ./muster upgrade finalize");
-        }
         final Set<PageContent> lacking = Set.copyOf(new PageTransfer(cluster.versions()).lacking(page.contents()));
         page.files().forEach((path, content) ->
         {

@@ -2,9 +2,8 @@ package io.muster.operations.release;
 
 import io.muster.codecs.match.TextHash;
 import io.muster.game.Config;
-import io.muster.game.Formerly;
 import io.muster.game.Saved;
-import io.muster.game.runner.Editions;
+import io.muster.game.old.JarMark;
 import io.muster.game.runner.KotlinForms;
 import io.muster.game.runner.Names;
 import io.muster.game.runner.ServiceMethod;
@@ -60,8 +59,6 @@ final class BundleClasses extends ClassLoader
 {
     private static final String CLASS = ".class";
     private static final String CONFIG = "muster/config/";
-    /** The constant with the name of a method of a game type: a tag, two bytes of length, and the text. */
-    private static final String READ_ONLY = "\1\0\23readOnlyCollections";
     /** The types of a typed game are a constant of its generated class: a tag, two bytes of length, and the text. */
     private static final Pattern GAME_TYPES = Pattern.compile("(?s)\\x01(.)(.)(type \\P{Cntrl}*)?record 3 state - ");
 
@@ -78,7 +75,7 @@ final class BundleClasses extends ClassLoader
 
     VersionShapes describe() throws ReflectiveOperationException
     {
-        shapes.edition = Integer.parseInt("0" + text(Editions.FILE, UTF_8).strip().split(" ")[0]);
+        shapes.isOld = !JarMark.isIn(jar);
         for (final JarEntry entry : jar.stream().filter((it) -> !it.isDirectory()).toList())
         {
             final String path = entry.getName();
@@ -87,7 +84,6 @@ final class BundleClasses extends ClassLoader
                 shapes.configs.put(path.substring(path.indexOf('/') + 1), text(path, UTF_8));
                 continue;
             }
-            shapes.hasEngineServers |= path.startsWith("muster/engine-servers/");
             shapes.codeChecksum += TextHash.mix(TextHash.of(path) + entry.getCrc());
             if (path.endsWith(CLASS) && !path.startsWith("META-INF/") && !path.startsWith("muster/page/"))
             {
@@ -112,10 +108,6 @@ final class BundleClasses extends ClassLoader
             // Most classes are those of libraries.
             return;
         }
-        shapes.hasFormerNames |= file.contains(Formerly.class.descriptorString()) &&
-            !name.startsWith(Formerly.class.getPackageName() + ".");
-        shapes.hasReadOnlyCollections |= file.contains(READ_ONLY) &&
-            !name.startsWith(Formerly.class.getPackageName() + ".");
         final Matcher types = GAME_TYPES.matcher(file);
         // The pattern is slow.
         if (file.contains("record 3 state - ") && types.find() &&
@@ -137,7 +129,7 @@ final class BundleClasses extends ClassLoader
         {
             shapes.savedClasses.put(name, file);
             shapes.declared.add(new Declared(Sort.DOCUMENT, List.of(nameOf(saved.value(), oldest)), saved.version(),
-                shapes.edition, shapeOf(type, true), null));
+                mark(), shapeOf(type, true), null));
         }
         if (type.isAnnotationPresent(Notice.class))
         {
@@ -149,6 +141,11 @@ final class BundleClasses extends ClassLoader
         }
     }
 
+    private int mark()
+    {
+        return shapes.isOld ? 0 : 1;
+    }
+
     private static String nameOf(final String given, final String className)
     {
         return given.isEmpty() ? Names.wordsOf(className) : given;
@@ -156,7 +153,7 @@ final class BundleClasses extends ClassLoader
 
     private void add(final Sort sort, final String name, final ValueShape value)
     {
-        shapes.declared.add(new Declared(sort, List.of(name), 0, shapes.edition, value, null));
+        shapes.declared.add(new Declared(sort, List.of(name), 0, mark(), value, null));
     }
 
     private void addMethod(final Method method, final List<String> parameterNames)
@@ -170,7 +167,6 @@ final class BundleClasses extends ClassLoader
         final Parameter[] parameters = method.getParameters();
         final Callable callable = method.getAnnotation(Callable.class);
         final On on = method.getAnnotation(On.class);
-        shapes.hasHooksOfLevelSeven |= on != null && on.value().compareTo(Hook.CHAT) > 0;
         if (callable != null)
         {
             final List<ShapePart> parts = IntStream.range(1, parameters.length).mapToObj((i) -> partOf(parameters[i],
@@ -178,7 +174,7 @@ final class BundleClasses extends ClassLoader
                 shapeOf(KotlinForms.withoutWildcards(parameters[i].getParameterizedType()), true))).toList();
             shapes.declared.add(new Declared(
                 callable.value() == Callable.Callers.PLAYERS ? Sort.PLAYER_METHOD : Sort.BACKEND_METHOD, labels, 0,
-                shapes.edition, ValueShape.of(ValueShape.RECORD, parts),
+                mark(), ValueShape.of(ValueShape.RECORD, parts),
                 shapeOf(ServiceMethod.resultOf(method), true)));
         }
         else if (on != null && on.value() == Hook.TIMER)
@@ -186,7 +182,7 @@ final class BundleClasses extends ClassLoader
             final List<String> names = new ArrayList<>(Names.of(parameters[1].getType()));
             Collections.reverse(names);
             shapes.declared.add(
-                new Declared(Sort.TIMER, names, 0, shapes.edition, shapeOf(parameters[1].getType(), true), null));
+                new Declared(Sort.TIMER, names, 0, mark(), shapeOf(parameters[1].getType(), true), null));
         }
         else if (on != null ? on.value() != Hook.ASKED : method.isAnnotationPresent(Job.class))
         {

@@ -2,6 +2,7 @@ package io.muster.operations.release;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 
 import java.util.List;
 
@@ -11,12 +12,14 @@ import java.util.List;
  *
  * @param names   by which the store or a caller finds it. New timers and new clients use the last name.
  * @param version of a document's {@code @Saved}.
+ * @param mark    0 if the version is an old jar, and otherwise 1.
  * @param value   the record, or the parameters of a method; null for a hook and a job.
  * @param result  of a method, or null.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
-record Declared(Sort sort, List<String> names, int version, int edition, ValueShape value, ValueShape result)
+record Declared(
+    Sort sort, List<String> names, int version, @JsonProperty("edition") int mark, ValueShape value, ValueShape result)
 {
     enum Sort
     {
@@ -29,6 +32,12 @@ record Declared(Sort sort, List<String> names, int version, int edition, ValueSh
         {
             this.noun = noun;
         }
+    }
+
+    /** True if the version has the rules of an old jar, which checks no limits and hides no unknown constants. */
+    boolean hasOldRules()
+    {
+        return mark == 0;
     }
 
     String name()

@@ -52,7 +52,7 @@ public final class ReleaseCheck
         compareStored();
         before.declared.stream().filter((it) -> !it.outlivesVersion()).forEach(this::compareOffered);
         compareWelcome();
-        compareEditions();
+        compareRules();
         before.games.forEach(this::compareGame);
         if (transition != Transition.BACK)
         {
@@ -85,14 +85,14 @@ public final class ReleaseCheck
         return findings.stream().anyMatch(this::refuses);
     }
 
-    /** True if the edition refuses a finding. Going back always takes the newest methods from their clients. */
+    /** True if a finding refuses the change. Going back always takes the newest methods from their clients. */
     public boolean refuses(final ReleaseFinding finding)
     {
         final Harm harm = finding.harm();
         return switch (transition)
         {
-            case RELEASE, TRIAL -> next.edition > 0 && (harm == Harm.DATA || harm == Harm.CLIENTS);
-            case BACK -> before.edition + next.edition > 0 && harm == Harm.DATA;
+            case RELEASE, TRIAL -> harm == Harm.DATA || harm == Harm.CLIENTS;
+            case BACK -> harm == Harm.DATA;
             case END_OF_TRIAL -> false;
         };
     }
@@ -144,7 +144,7 @@ public final class ReleaseCheck
             found.add(new ReleaseFinding(Harm.DATA, writer.label(), saved +
                 " are unreadable for a lower version, unless the step only adds fields", remedy));
             reader.value().parts().stream()
-                .filter((it) -> writer.edition() == 0 && writer.value().part(it.storedName()) == null)
+                .filter((it) -> writer.hasOldRules() && writer.value().part(it.storedName()) == null)
                 .forEach((it) -> found.add(new ReleaseFinding(Harm.DATA, writer.label() + "." + it.storedName(),
                 saved + " lack the field, so they are unreadable", remedy)));
         }
@@ -217,18 +217,18 @@ public final class ReleaseCheck
         }
     }
 
-    private void compareEditions()
+    private void compareRules()
     {
-        if (next.edition < before.edition)
+        if (next.isOld && !before.isOld && before.codeChecksum != 0)
         {
-            add(new ReleaseFinding(Harm.NOTE, "edition " + before.edition,
-                "the version lacks the edition, so its safe rules end", "Keep @Edition in the project"));
+            add(new ReleaseFinding(Harm.NOTE, "the version",
+                "an earlier release has compiled it, so it does not check the limits of saved values", FIX_FORWARD));
         }
-        if (next.edition > before.edition && Stream.concat(before.all(Sort.PLAYER_METHOD).map(Declared::result),
+        if (before.isOld && !next.isOld && Stream.concat(before.all(Sort.PLAYER_METHOD).map(Declared::result),
             before.all(Sort.NOTICE).map(Declared::value)).anyMatch((it) -> it.contains("long")))
         {
-            add(new ReleaseFinding(Harm.NOTE, "edition " + next.edition, "a long beyond 2^53 reaches players as a " +
-                "text, which C# that 0.4 has generated reads as 0", "Generate the clients again"));
+            add(new ReleaseFinding(Harm.NOTE, "the version", "a long beyond 2^53 now reaches players as a text, " +
+                "which earlier clients do not expect", "Generate the clients again"));
         }
     }
 

@@ -67,9 +67,9 @@ final class ShapeComparison
         final ShapeComparison comparison = new ShapeComparison(ValueRoute.DOCUMENT);
         comparison.isConverted = reader.version() > writer.version() ? isMentioned : null;
         comparison.mayOmitFields = isBack;
-        comparison.checksLimits = reader.edition() > 0 && comparison.isConverted == null;
-        comparison.hidesConstants = reader.edition() > 0;
-        comparison.hadLimits = writer.edition() > 0;
+        comparison.checksLimits = !reader.hasOldRules() && comparison.isConverted == null;
+        comparison.hidesConstants = !reader.hasOldRules();
+        comparison.hadLimits = !writer.hasOldRules();
         return comparison;
     }
 

@@ -1,6 +1,8 @@
 package io.muster.operations.release;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.game.old.JarMark;
+import io.muster.game.typed.wire.GameShape;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
@@ -32,11 +34,8 @@ public final class VersionShapes
     final Map<String, String> configs = new TreeMap<>();
     /** A checksum of all files but the balance data. */
     long codeChecksum;
-    int edition;
-    boolean hasFormerNames;
-    boolean hasReadOnlyCollections;
-    boolean hasHooksOfLevelSeven;
-    boolean hasEngineServers;
+    /** True if a jar lacks the {@link JarMark}. */
+    boolean isOld;
 
     /** Describes a bundle of any release. @throws CodedException GAME_JAR_UNUSABLE. */
     public static VersionShapes of(final Path bundle)
@@ -62,41 +61,15 @@ public final class VersionShapes
             all.savedClasses.putAll(jar.savedClasses);
             all.configs.putAll(jar.configs);
             all.codeChecksum += jar.codeChecksum;
-            all.hasFormerNames |= jar.hasFormerNames;
-            all.hasReadOnlyCollections |= jar.hasReadOnlyCollections;
-            all.hasEngineServers |= jar.hasEngineServers;
-            all.hasHooksOfLevelSeven |= jar.hasHooksOfLevelSeven;
-            all.edition = Math.max(all.edition, jar.edition);
+            all.isOld |= jar.isOld;
         }
         return all;
     }
 
-    public int edition()
+    /** True if an old compiler has made the jar. An incremental build may keep its game types beside a mark. */
+    public boolean isOutdated()
     {
-        return edition;
-    }
-
-    /** True if the version has {@code @Formerly}. A node of 0.4 ignores it, and would read such a field as empty. */
-    public boolean hasFormerNames()
-    {
-        return hasFormerNames;
-    }
-
-    /** True if a game declares read-only collections. A node of 0.4 would hold them, and report no change. */
-    public boolean hasReadOnlyCollections()
-    {
-        return hasReadOnlyCollections;
-    }
-
-    /** True if a method answers for a shared owner, or takes purchases or refunds. */
-    public boolean hasHooksOfLevelSeven()
-    {
-        return hasHooksOfLevelSeven;
-    }
-
-    public boolean hasEngineServers()
-    {
-        return hasEngineServers;
+        return isOld || games.values().stream().anyMatch((it) -> GameShape.parse(it).format() == 1);
     }
 
     /** True if the version has typed documents or timers. */
@@ -124,7 +97,7 @@ public final class VersionShapes
         return find(Declared.Sort.DOCUMENT, collection).stream().map(ShapeHistory::textOf).toList();
     }
 
-    /** Returns the constants of a document that its records lack. The edition hides them from their player. */
+    /** Returns the constants of a document that its records lack. Their player does not see them. */
     public List<String> unknownConstantsIn(final String collection, final String document)
     {
         final JsonNode fields = ShapeHistory.read(document, JsonNode.class);
@@ -137,7 +110,7 @@ public final class VersionShapes
         return declared.stream().filter((it) -> it.sort() == sort);
     }
 
-    /** Without the edition several records may share a collection. Methods are found whoever may call them. */
+    /** In an old jar several records may share a collection. Methods are found whoever may call them. */
     List<Declared> find(final Declared.Sort sort, final String name)
     {
         return declared.stream().filter((it) -> it.sort().noun.equals(sort.noun) && it.names().contains(name)).toList();

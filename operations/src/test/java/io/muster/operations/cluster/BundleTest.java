@@ -1,7 +1,6 @@
 package io.muster.operations.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.game.runner.Editions;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
@@ -99,13 +98,12 @@ class BundleTest
     }
 
     @Test
-    void shouldRefuseARepeatedKeyOfAQueueOnlyWithTheEdition()
+    void shouldRefuseARepeatedKeyOfAQueueUnlessTheVersionIsStored()
     {
         final byte[] queue = ("{\"game\": \"go\"," + QUEUE.substring(1)).getBytes(StandardCharsets.UTF_8);
         final Path jar = jarOf("muster/queues/a.json", queue);
-        assertTrue(new Bundle(jar).warnings().get(0).contains("game: duplicate key"));
+        assertTrue(Bundle.accepted(jar).warnings().get(0).contains("game: duplicate key"));
 
-        ZipFiles.write(jar, Map.of("muster/queues/a.json", queue, Editions.FILE, new byte[]{ '1' }));
         assertEquals(ErrorCode.VERSION_INVALID, assertThrows(CodedException.class, () -> new Bundle(jar)).error());
     }
 

@@ -1,6 +1,6 @@
 package io.muster.operations.release;
 
-import io.muster.game.runner.Editions;
+import io.muster.game.old.JarMark;
 import io.muster.game.runner.ServiceSet;
 
 import java.io.IOException;
@@ -45,8 +45,8 @@ final class CompiledVersions
             .run(System.out, System.err, arguments.toArray(String[]::new)));
     }
 
-    /** The annotation processor takes one project at a time, so this method writes the index and the edition. */
-    VersionShapes describe(final String service, final int edition) throws IOException
+    /** The annotation processor takes one project at a time, so this method writes the index and the mark. */
+    VersionShapes describe(final String service, final boolean isOld) throws IOException
     {
         final String name = "v" + services.indexOf(service);
         final Path jar = Files.createTempFile(folder, name, ".jar");
@@ -57,8 +57,11 @@ final class CompiledVersions
                 out.putNextEntry(new ZipEntry(name + "/" + file));
                 Files.copy(folder.resolve(name).resolve(file), out);
             }
-            out.putNextEntry(new ZipEntry(Editions.FILE));
-            out.write(("" + edition).getBytes(UTF_8));
+            if (!isOld)
+            {
+                out.putNextEntry(new ZipEntry(JarMark.FILE));
+                out.write(JarMark.bytes());
+            }
             out.putNextEntry(new ZipEntry(ServiceSet.INDEX));
             out.write(METHOD.matcher(service).results().map((it) -> name + ".Shop " + it.group(1) +
                 it.group(2).replaceAll("@\\w+\\(.*?\\) ", "").replaceAll(", \\S+", "") + "\n")

@@ -67,7 +67,7 @@ class ReleaseCheckTest
             final ShapeHistory history = new ShapeHistory(store);
             if (transition != Transition.BACK)
             {
-                released.push(versions.describe(line.split(" ", 2)[1], paragraph.contains("without the") ? 0 : 1));
+                released.push(versions.describe(line.split(" ", 2)[1], paragraph.contains("in old jars")));
                 history.addRemovals(before, released.peek());
             }
             history.add(line, released.peek(), List.of());
@@ -121,7 +121,7 @@ class ReleaseCheckTest
     void shouldSetOnlyFieldsThatTheRecordCanRead() throws IOException
     {
         final ObjectNode card = (ObjectNode)JSON.readTree("{\"motto\":\"\",\"rank\":1,\"gear\":{}}");
-        final DocumentFields fields = new DocumentFields(card, versions.describe(CARD, 1).recordsOf("card"),
+        final DocumentFields fields = new DocumentFields(card, versions.describe(CARD, false).recordsOf("card"),
             (path, json) -> ShapeHistory.read(json, JsonNode.class));
 
         Stream.of("motto=1337", "level=7", "gear.skin=GOLD", "note=true")

@@ -72,7 +72,7 @@ final class CheckProcess
 
     private ObjectNode load(final String bundle)
     {
-        newTypes = new GameJar(Path.of(bundle)).types();
+        newTypes = GameJar.load(Path.of(bundle), bundle);
         final ObjectNode games = ChildProcess.JSON.createObjectNode();
         newTypes.stream().map(GameType::name).forEach(games.putArray("games")::add);
         return games;

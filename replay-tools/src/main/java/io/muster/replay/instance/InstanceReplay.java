@@ -140,7 +140,7 @@ public final class InstanceReplay
         return this;
     }
 
-    /** Sets the receiver of the log lines of a game with the edition. Each line begins with its tick. */
+    /** Sets the receiver of the log lines of a game. Each line begins with its tick. */
     public InstanceReplay onLogLine(final Consumer<String> receiver)
     {
         logLines = receiver;

@@ -15,7 +15,6 @@ import io.muster.codecs.GameTimerDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.seat.RoomLimits;
 import io.muster.game.Game;
-import io.muster.game.GameType;
 import io.muster.game.Player;
 import io.muster.game.journal.JournalReplay;
 import io.muster.game.typed.TypedGame;
@@ -34,9 +33,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.ServiceLoader;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Makes a line of each call of a replay that an author wants to read. The calls and the events are those of the live
@@ -81,7 +78,7 @@ public final class MoveList
         if (isListed && isRunning && rerun.game() != game)
         {
             game = rerun.game();
-            shape = game instanceof TypedGame ? shapeOf(rerun) : null;
+            shape = game instanceof TypedGame<?> typed ? TypedGameType.shapeOf(typed) : null;
             fields = null;
             readFields();
         }
@@ -105,17 +102,6 @@ public final class MoveList
         {
             onOutput(buffer, offset, rerun);
         }
-    }
-
-    /** The type of a game from a jar is wrapped, so the generated type is looked up beside the game. */
-    private static GameShape shapeOf(final JournalReplay rerun)
-    {
-        return Stream.concat(Stream.of(rerun.type()), ServiceLoader
-            .load(GameType.class, rerun.game().getClass().getClassLoader()).stream()
-            .filter((it) -> it.type().getClassLoader() == rerun.game().getClass().getClassLoader())
-            .map(ServiceLoader.Provider::get))
-            .filter((type) -> type instanceof TypedGameType && type.name().equals(rerun.type().name()))
-            .map((type) -> ((TypedGameType<?, ?>)type).shape()).findFirst().orElse(null);
     }
 
     private MoveLine lineOf(final DirectBuffer buffer, final int offset, final long tick)

@@ -54,19 +54,25 @@ public final class ReplayTypes
      */
     public static ReplayTypes ofJars(final List<Path> named, final List<Path> fallback)
     {
-        return new ReplayTypes(named.stream().map(ReplayTypes::load).toList(), () -> Stream.concat(
-            fallback.stream().map(ReplayTypes::load),
+        return new ReplayTypes(named.stream().flatMap(ReplayTypes::load).toList(), () -> Stream.concat(
+            fallback.stream().flatMap(ReplayTypes::load),
             Stream.of(new LoadedTypes("the game on the class path", Keyword.NONE, GameJar.typesOnClassPath())))
             .toList());
     }
 
-    private static LoadedTypes load(final Path jar)
+    /** A jar that no compiler has seen may have run as an old jar, or with the mark that a node has given it. */
+    private static Stream<LoadedTypes> load(final Path jar)
     {
         try
         {
             final long version = VersionFile.versionOf(jar);
-            return new LoadedTypes(jar + ", which is version " + Keyword.text(version), version,
-                new GameJar(jar).types());
+            final List<GameType> ofToday = new GameJar(jar).types();
+            return (JarVersion.of(ofToday.get(0)).version() == version ? Stream.of(ofToday) :
+                Stream.of(ofToday, GameJar.load(jar, jar.toString()))).map((types) ->
+                {
+                    final long loaded = JarVersion.of(types.get(0)).version();
+                    return new LoadedTypes(jar + ", which is version " + Keyword.text(loaded), loaded, types);
+                });
         }
         catch (final IOException ex)
         {
@@ -127,8 +133,14 @@ public final class ReplayTypes
     private static LoadedTypes withGame(final List<LoadedTypes> all, final RecordedGame game)
     {
         return all.stream().filter((it) -> game.typeIn(it.types) != null)
-            .min(Comparator.comparing((it) -> game.version() != Keyword.NONE && it.version != game.version()))
-            .orElse(null);
+            .min(Comparator.comparing((it) -> game.version() == Keyword.NONE ? !hasOldRules(it) :
+            it.version != game.version())).orElse(null);
+    }
+
+    /** Only early releases have recorded the game of a jar without its version. */
+    private static boolean hasOldRules(final LoadedTypes loaded)
+    {
+        return loaded.types.stream().map(JarVersion::of).anyMatch((jar) -> jar != null && jar.isOld());
     }
 
     private boolean loadBundle(final long version, final List<Path> captures)
@@ -136,7 +148,7 @@ public final class ReplayTypes
         if (version != Keyword.NONE && version != bundleVersion)
         {
             captures.stream().map((capture) -> fileOf(capture, version)).filter(VersionFile.bundleOf(version)::isIn)
-                .findFirst().map((file) -> new GameJar(file).types()).ifPresent((loaded) ->
+                .findFirst().map((file) -> GameJar.load(file, file.toString())).ifPresent((loaded) ->
                 {
                     bundle.stream().limit(1).map(JarVersion::of).forEach(JarVersion::close);
                     bundle = loaded;

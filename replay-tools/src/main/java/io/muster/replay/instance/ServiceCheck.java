@@ -78,7 +78,7 @@ final class ServiceCheck
     {
         final Optional<ServiceSet> replaced = captures.stream()
             .map((it) -> it.resolve(VersionFile.FOLDER).resolve(current + ".jar")).filter(Files::exists).findFirst()
-            .map((jar) -> JarVersion.of(new GameJar(jar).types().get(0)).services());
+            .map((jar) -> JarVersion.of(GameJar.load(jar, jar.toString()).get(0)).services());
         for (final CallReplay call : CallReplay.newest(captures, CALLS_MAX, (endNs - System.nanoTime()) / 4))
         {
             check(call, replaced.filter((it) -> !Keyword.text(call.version()).equals(current)));

@@ -13,7 +13,7 @@ import io.muster.game.typed.TypedEvent;
 import io.muster.game.typed.TypedGame;
 
 /** A typed game with a clock, a timer, a hidden field, an event, and inputs that are faults. */
-@Rules(name = "duel", seatsMax = 4, format = 2)
+@Rules(name = "duel", seatsMax = 4)
 public final class Duel extends TypedGame<Duel.Ring>
 {
     static final class Fighter

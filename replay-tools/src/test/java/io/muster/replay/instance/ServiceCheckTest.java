@@ -30,7 +30,7 @@ class ServiceCheckTest
         import io.muster.game.typed.*;
         import java.util.*;
 
-        @Edition(1) @Service public class Shop {
+        @Service public class Shop {
             @Saved record Purse(long gold) { }
             @Callable void earn(Call call) { call.save(new Purse(3)); }
             @Callable void find(Call call) { call.save(new Purse(4)); }

@@ -1,14 +1,12 @@
 package io.muster.server.project;
 
-import io.muster.codecs.Capability;
-import io.muster.game.runner.Editions;
+import io.muster.game.old.JarMark;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.disk.DurableFiles.FileContent;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.StrayFiles;
 import io.muster.node.text.TextFile;
 import io.muster.node.version.PageIndex;
-import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
 import io.muster.operations.cluster.Bundle;
 import io.muster.operations.cluster.PortableJar;
@@ -23,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.zip.ZipFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -60,6 +57,15 @@ public final class BundleWriter implements AutoCloseable
         jar.stream().filter((it) -> !it.isDirectory() && it.getName().startsWith(prefix)).forEach(
             (it) -> entries.put(it.getName(), new Entry(it.getSize(), (out) -> ZipFiles.copy(jar, it, out))));
         return has(prefix);
+    }
+
+    /** Gives the version the {@link JarMark}, if no compiler has seen the jar with which it began. */
+    void addMark() throws IOException
+    {
+        if (JarMark.isDueFor(jars.get(0)))
+        {
+            entries.put(JarMark.FILE, new Entry(JarMark.bytes().length, (out) -> out.write(JarMark.bytes())));
+        }
     }
 
     /** True if the path of a file has a prefix. */
@@ -103,26 +109,17 @@ public final class BundleWriter implements AutoCloseable
     }
 
     /** Adds the page of a project, in place of that in the jar. Of a large page the bundle gets only the index. */
-    void addPage(final ProjectFiles project, final BooleanSupplier allowsOutside, final PageHashes hashes)
-        throws IOException
+    void addPage(final ProjectFiles project, final PageHashes hashes) throws IOException
     {
         pathsIn(Bundle.PAGE).forEach(entries::remove);
         final Map<String, Path> files = project.page();
         final long bytes = files.values().stream().mapToLong((file) -> file.toFile().length()).sum();
         PageIndex.requireSize(PageIndex.ENTRY, files.size(), bytes);
-        // A released project may take its jar to another cluster, so its page stays in the jar while it fits.
-        final long roomBytes = entries.containsKey(Editions.FILE) ? SMALL_PAGE_BYTES_MAX :
-            VersionFile.BYTES_MAX - entries.values().stream().mapToLong(Entry::bytes).sum();
-        if (bytes > roomBytes && allowsOutside.getAsBoolean())
+        if (bytes > SMALL_PAGE_BYTES_MAX)
         {
             files.keySet().forEach(Bundle::requireInside);
             entries.put(PageIndex.ENTRY, new Entry(0, hashes.indexOf(PageIndex.ENTRY, files, bytes)::writeTo));
             return;
-        }
-        if (bytes > VersionFile.BYTES_MAX)
-        {
-            throw ErrorCode.VERSION_TOO_LARGE.exception("a page of more than " + (VersionFile.BYTES_MAX >> 20) +
-                " MiB needs feature level " + Capability.LARGE_PAGES.level() + "; see ./muster upgrade finalize");
         }
         files.forEach((path, file) ->
             entries.put(Bundle.PAGE + path, new Entry(file.toFile().length(), (out) -> copy(file, out))));
@@ -144,13 +141,13 @@ public final class BundleWriter implements AutoCloseable
         }
     }
 
-    /** Separates the page of a {@link PortableJar} from its bundle, or else drops the index. */
-    void keepPage(final BooleanSupplier allowsOutside)
+    /** Separates the page of a {@link PortableJar} from its bundle. */
+    void separatePage()
     {
         final List<String> files = entries.keySet().stream().filter(PortableJar::isOfPage).toList();
         if (entries.containsKey(PageIndex.ENTRY) && !files.isEmpty())
         {
-            (allowsOutside.getAsBoolean() ? files : List.of(PageIndex.ENTRY)).forEach(entries::remove);
+            files.forEach(entries::remove);
         }
     }
 

@@ -17,7 +17,6 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -44,21 +43,9 @@ public final class Project
     private final List<Path> builtJars;
     private final boolean hasPage;
     private final Path work;
-    private final BooleanSupplier allowsPageOutside;
 
     private Project(final Path root, final List<Path> builtJars, final boolean hasPage, final Path work)
     {
-        this(root, builtJars, hasPage, work, () -> true);
-    }
-
-    private Project(
-        final Path root,
-        final List<Path> builtJars,
-        final boolean hasPage,
-        final Path work,
-        final BooleanSupplier allowsPageOutside)
-    {
-        this.allowsPageOutside = allowsPageOutside;
         this.root = root;
         this.builtJars = builtJars;
         this.hasPage = hasPage;
@@ -115,18 +102,12 @@ public final class Project
     /** Returns this project with only one of its built jars. */
     public Project withJar(final Path jar)
     {
-        return new Project(root, List.of(jar), hasPage, work, allowsPageOutside);
+        return new Project(root, List.of(jar), hasPage, work);
     }
 
     public Project withoutPage()
     {
         return new Project(root, builtJars, false, work);
-    }
-
-    /** @param isAllowed asked only for a large page; false keeps the page inside the bundle. */
-    public Project withPageOutside(final BooleanSupplier isAllowed)
-    {
-        return new Project(root, builtJars, hasPage, work, isAllowed);
     }
 
     /** True if the games must be compiled. */
@@ -239,15 +220,15 @@ public final class Project
             try (BundleWriter writer = new BundleWriter(jar))
             {
                 final boolean mayRemember = hasSources() || bundle.startsWith(work);
+                writer.addMark();
                 writer.addData(files);
                 writer.addBuilds(files, new PageHashes(mayRemember ? work.resolve("build-hashes.txt") : null));
                 if (hasPage)
                 {
                     buildPage(jar, writer, sessionUrl);
-                    writer.addPage(files, allowsPageOutside,
-                        new PageHashes(mayRemember ? work.resolve("hashes.txt") : null));
+                    writer.addPage(files, new PageHashes(mayRemember ? work.resolve("hashes.txt") : null));
                 }
-                writer.keepPage(allowsPageOutside);
+                writer.separatePage();
                 return writer.write(bundle);
             }
         }

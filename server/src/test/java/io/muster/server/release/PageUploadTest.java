@@ -1,6 +1,6 @@
 package io.muster.server.release;
 
-import io.muster.game.runner.Editions;
+import io.muster.game.old.JarMark;
 import io.muster.master.version.VersionFolder;
 import io.muster.master.version.VersionRoom;
 import io.muster.node.disk.DurableFiles;
@@ -22,7 +22,6 @@ import io.muster.node.version.VersionTransfer;
 import io.muster.node.version.ZipFiles;
 import io.muster.operations.cluster.PageUpload;
 import io.muster.operations.cluster.PortableJar;
-import io.muster.operations.cluster.VersionParts;
 import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.PortBlock;
 import io.muster.operations.progress.ProgressLine;
@@ -68,7 +67,7 @@ class PageUploadTest
     void createProjectAndMaster() throws IOException
     {
         page = Files.createDirectories(folder.resolve("game/web/public"));
-        ZipFiles.write(folder.resolve("game/game.jar"), Map.of(Editions.FILE, new byte[]{ '1' }));
+        ZipFiles.write(folder.resolve("game/game.jar"), Map.of());
         Files.writeString(page.resolve("index.html"), "first");
         Files.writeString(page.resolve("a copy.html"), "first");
         resize("level.pck", 3 << 20);
@@ -93,7 +92,7 @@ class PageUploadTest
     void shouldSendEachContentOnceAndThenOnlyChanges() throws IOException
     {
         final long first = VersionFile.versionOf(build());
-        assertEquals(Set.of(Editions.FILE, PageIndex.ENTRY), ZipFiles.checksums(project.bundle()).keySet());
+        assertEquals(Set.of(JarMark.FILE, PageIndex.ENTRY), ZipFiles.checksums(project.bundle()).keySet());
         assertEquals("Sent 2 of the 2 files of the page, 3073 KiB.", upload(master::store));
         assertEquals("", upload(master::store));
 
@@ -119,9 +118,6 @@ class PageUploadTest
         assertEquals(version, VersionFile.versionOf(build()));
         assertEquals("Sent 2 of the 2 files of the page, 3073 KiB.", upload(master::store));
         index.files().forEach((path, it) -> assertTrue(it.isIn(it.in(folder)), path));
-
-        project = project.withPageOutside(() -> false);
-        assertEquals(VersionParts.filesOf(download).keySet(), ZipFiles.checksums(build()).keySet());
     }
 
     @Test
@@ -182,25 +178,6 @@ class PageUploadTest
         final CodedException error = assertThrows(CodedException.class, () -> upload(master::store));
 
         assertTrue(error.getMessage().contains("a copy.html has changed"), error::getMessage);
-    }
-
-    @Test
-    void shouldKeepThePageInTheBundleBelowItsFeatureLevel() throws IOException
-    {
-        final Set<String> paths = VersionParts.filesOf(build()).keySet();
-        project = project.withPageOutside(() -> false);
-        assertEquals(paths, ZipFiles.checksums(build()).keySet());
-
-        resize("level.pck", VersionFile.BYTES_MAX);
-        assertTrue(assertThrows(CodedException.class, this::build).getMessage().contains("upgrade finalize"));
-    }
-
-    @Test
-    void shouldKeepThePageOfAProjectWithoutTheEditionInTheBundle() throws IOException
-    {
-        ZipFiles.write(folder.resolve("game/game.jar"), Map.of());
-
-        assertEquals(3, ZipFiles.checksums(build()).size());
     }
 
     @Test

@@ -145,8 +145,8 @@ final class Execution
     }
 
     /**
-     * The hook of a new account precedes all else, or it could later overwrite what a player has earned. But in a
-     * project without the edition, calls go on after a misfit, and the hook becomes a {@link LateWelcome}.
+     * The hook of a new account precedes all else, or it could later overwrite what a player has earned. But with
+     * an old jar, calls go on after a misfit, and the hook becomes a {@link LateWelcome}.
      */
     private CompletableFuture<Reply> afterFailedCreation(final Reply created)
     {

@@ -91,9 +91,9 @@ public enum MarketRelease
         this.members = members;
     }
 
-    public String source(final boolean hasEdition)
+    public String source()
     {
-        return SERVICE + members + "}\n" + (hasEdition ? "@Edition(1) class Studio { }\n" : "");
+        return SERVICE + members + "}\n";
     }
 
     /** Reports a violation unless a change of the version is refused for each of some subjects. */

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Kills a game node, a world node, the leader and PostgreSQL while {@link TradingBots} trade across two shards. Between
- * the kills, releases adopt the edition and change the documents, timers and methods of the service.
+ * the kills, releases change the documents, timers and methods of the service.
  */
 public final class ServiceKills implements StoreFault
 {
@@ -88,7 +88,7 @@ public final class ServiceKills implements StoreFault
             for (final MarketRelease it : MarketRelease.values())
             {
                 jars.put(it, ServiceJar.write(
-                    Files.createDirectory(folder.resolve(it.name())), it.source(it != MarketRelease.FIRST)));
+                    Files.createDirectory(folder.resolve(it.name())), it.source()));
             }
             plan.games(jars.get(MarketRelease.FIRST) + "," + SampleCopies.writeTo(folder));
         }

@@ -58,7 +58,7 @@ public final class SampleLoad implements SoakLoad
             for (final String fields : STATES)
             {
                 versions.add(DrillVersion.withRealm(
-                    folder.resolve("v" + versions.size()), fields, MarketRelease.FIRST.source(false)).release());
+                    folder.resolve("v" + versions.size()), fields, MarketRelease.FIRST.source()).release());
             }
         }
         catch (final IOException ex)

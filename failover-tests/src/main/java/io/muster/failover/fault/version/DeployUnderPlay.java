@@ -84,9 +84,9 @@ public final class DeployUnderPlay implements StoreFault
             for (final String fields : STATES)
             {
                 versions.add(DrillVersion.build(folder.resolve("v" + versions.size()), fields,
-                    SERVICES.get(versions.size()).source(true)));
+                    SERVICES.get(versions.size()).source()));
             }
-            careless = DrillVersion.build(folder.resolve("bad"), STATES.get(1), MarketRelease.CARELESS.source(true));
+            careless = DrillVersion.build(folder.resolve("bad"), STATES.get(1), MarketRelease.CARELESS.source());
         }
         catch (final IOException ex)
         {

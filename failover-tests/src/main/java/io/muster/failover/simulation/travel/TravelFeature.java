@@ -63,7 +63,7 @@ public final class TravelFeature implements SimulatedFeature
 
     private GameType typeOf(final String name, final Supplier<LedgerGameType> inner)
     {
-        return EditionLoader.withEdition(new TravelGame.Type(name, inner, this));
+        return new TravelGame.Type(name, inner, this);
     }
 
     /** Returns a feature that deploys new versions of the town. */

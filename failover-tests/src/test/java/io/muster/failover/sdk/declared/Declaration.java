@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Generates the source of a typed game from a seed. Each third game has format 1. Each fourth game is large: it has
- * thousands of entities, and in format 2 a shape of several pieces.
+ * Generates the source of a typed game from a seed. Each fourth game is large: it has
+ * thousands of entities, and a shape of several pieces.
  */
 public final class Declaration
 {
@@ -23,7 +23,6 @@ public final class Declaration
     private final StringBuilder types = new StringBuilder();
     private final Random random;
     private final int seed;
-    private final boolean isFormat2;
     private int count;
 
     private enum FieldPlace
@@ -35,7 +34,6 @@ public final class Declaration
     {
         this.seed = seed;
         random = new Random(seed * 7_919L);
-        isFormat2 = seed % 3 != 0;
     }
 
     /** Returns the source of the class {@code G} and the seed. */
@@ -57,10 +55,10 @@ public final class Declaration
     private String source()
     {
         final boolean isShared = seed % 5 == 0;
-        final String wide = IntStream.range(0, isLarge(seed) && isFormat2 ? 150 : 0)
+        final String wide = IntStream.range(0, isLarge(seed) ? 150 : 0)
             .mapToObj((i) -> "int wide" + i + "; ").collect(Collectors.joining());
         final String mob = isLarge(seed) ? "" : fields(isShared ? FieldPlace.STATE : FieldPlace.OWNED, 2, 3, false);
-        final String world = fields(FieldPlace.STATE, isShared ? 1 : 0, isFormat2 ? 10 : 5, false);
+        final String world = fields(FieldPlace.STATE, isShared ? 1 : 0, 10, false);
         final String event = fields(FieldPlace.MESSAGE, 2, 2, true);
         return String.format(Locale.ROOT, """
             package games.declared;
@@ -68,17 +66,17 @@ public final class Declaration
             import io.muster.game.typed.*;
             import java.util.*;
 
-            @Rules(name = "g%1$d", seatsMax = %2$d, spectatorsMax = 1, format = %3$d, rewindTicks = %4$d,
-                spectatorsSee = Rules.Spectators.%5$s)
+            @Rules(name = "g%1$d", seatsMax = %2$d, spectatorsMax = 1, rewindTicks = %3$d,
+                spectatorsSee = Rules.Spectators.%4$s)
             public final class G%1$d extends TypedGame<G%1$d.World>
             {
-            %6$s
-                static final class Mob { float x; int y; @Owner int seat; int hops; %7$s }
-                static final class World { %8$s @Max(%9$d) final Entities<Mob> mobs = new Entities<>(); %10$s }
-                record Told(%11$s) implements TypedEvent { }
+            %5$s
+                static final class Mob { float x; int y; @Owner int seat; int hops; %6$s }
+                static final class World { %7$s @Max(%8$d) final Entities<Mob> mobs = new Entities<>(); %9$s }
+                record Told(%10$s) implements TypedEvent { }
             }
-            """, seed, SEATS, isFormat2 ? 2 : 1, seed % 2, spectatorsSee(seed), types, mob,
-            isShared || seed % 8 == 4 ? "" : "@Near(" + CELL + ")", !isLarge(seed) ? 12 : isFormat2 ? 10_000 : 2_000,
+            """, seed, SEATS, seed % 2, spectatorsSee(seed), types, mob,
+            isShared || seed % 8 == 4 ? "" : "@Near(" + CELL + ")", !isLarge(seed) ? 12 : 10_000,
             world + wide, event);
     }
 
@@ -103,7 +101,7 @@ public final class Declaration
     private String field(final FieldPlace place, final int depth)
     {
         final String max = "@Max(" + (2 + random.nextInt(3)) + ") ";
-        return switch (random.nextInt(depth > 2 ? 2 : isFormat2 ? 14 : 7))
+        return switch (random.nextInt(depth > 2 ? 2 : 14))
         {
             case 0, 1 -> pick(SCALARS);
             case 2 -> value(place, depth);
@@ -124,7 +122,7 @@ public final class Declaration
 
     private String value(final FieldPlace place, final int depth)
     {
-        return switch (random.nextInt(isFormat2 ? 5 : 4))
+        return switch (random.nextInt(5))
         {
             case 0 -> pick(BOXED);
             case 1 -> constants();

@@ -79,14 +79,13 @@ record AnnotationUses(ProjectSources project, ValueUses uses, Findings findings)
     {
         final Range range = variable.getAnnotation(Range.class);
         final List<String> kinds = kindsOf(variable.asType());
-        require(uses.isJson(variable) || uses.has(variable, Purpose.TYPED_INPUT) || !project.isWhole, Range.class,
-            variable, "it is for the arguments of @Input and @Callable, and for the records of services, documents" +
-            " and balance data");
+        require(uses.isJson(variable) || uses.has(variable, Purpose.TYPED_INPUT) || mayBeCarried(variable) ||
+            !project.isWhole, Range.class, variable, "it is for the arguments of @Input and @Callable, and for the" +
+            " records of services, documents and balance data");
         if (uses.isJson(variable))
         {
             require(kinds.get(kinds.size() - 1).matches(NUMBER), Range.class, variable, "it is for numbers");
             findings.unless(range.min() <= range.max(), variable, subjectOf(Range.class, variable) + " is empty");
-            warnWithoutEdition(Range.class, variable);
         }
     }
 
@@ -97,9 +96,9 @@ record AnnotationUses(ProjectSources project, ValueUses uses, Findings findings)
         final boolean hasText = variable.getAnnotationMirrors().stream()
             .filter((it) -> it.getAnnotationType().toString().equals(Max.class.getName()))
             .anyMatch((it) -> it.getElementValues().size() > 1);
-        require(uses.isJson(variable) || uses.isTyped(variable) || !project.isWhole, Max.class, variable,
-            "it is for what a typed game sends or gets, for the arguments of @Callable, and for the records of" +
-            " services, documents and balance data");
+        require(uses.isJson(variable) || uses.isTyped(variable) || mayBeCarried(variable) || !project.isWhole,
+            Max.class, variable, "it is for what a typed game sends or gets, for the arguments of @Callable, and for" +
+            " the records of services, documents and balance data");
         findings.unless(!hasText || kinds.lastIndexOf("String") > 0 || kinds.contains("String[]"), variable,
             "the text of " + subjectOf(Max.class, variable) + " has no effect; it is for the strings in a collection");
         if (uses.isJson(variable))
@@ -108,19 +107,13 @@ record AnnotationUses(ProjectSources project, ValueUses uses, Findings findings)
                 "it is for a String, a List or a Map; a number has a @Range");
             findings.unless(max.value() > 0 && max.text() > 0, variable,
                 subjectOf(Max.class, variable) + " is below 1");
-            findings.warnUnless(findings.hasEdition() || kinds.lastIndexOf("String") < 1 ||
-                max.text() != Codecs.TEXT_BYTES, variable, subjectOf(Max.class, variable) + " limits each string to " +
-                Codecs.TEXT_BYTES + " bytes only with @Edition(1); another text = N holds without it");
-            warnWithoutEdition(Max.class, variable);
         }
     }
 
-    private void warnWithoutEdition(final Class<?> annotation, final Element variable)
+    /** No declaration shows that a record is the join data of a player or the parameters of an instance. */
+    private boolean mayBeCarried(final Element variable)
     {
-        findings.warnUnless(findings.hasEdition() ||
-            Stream.of(Purpose.STORED, Purpose.BALANCE_DATA, Purpose.BACKEND_RESULT, Purpose.SENT_TO_PLAYERS)
-            .noneMatch((it) -> uses.has(variable, it)), variable, subjectOf(annotation, variable) +
-            " is checked in documents, timers, results, notices and balance data only with @Edition(1)");
+        return variable.getEnclosingElement().getKind() == ElementKind.RECORD && !uses.isTyped(variable);
     }
 
     private void checkSeenBy(final Element field)
@@ -137,7 +130,7 @@ record AnnotationUses(ProjectSources project, ValueUses uses, Findings findings)
     {
         final String subject = subjectOf(Formerly.class, element);
         final List<String> names = List.of(element.getAnnotation(Formerly.class).value());
-        findings.errorUnless(!names.isEmpty() && names.stream().allMatch((it) -> it.matches("[\\p{L}\\w$-]+")), element,
+        findings.unless(!names.isEmpty() && names.stream().allMatch((it) -> it.matches("[\\p{L}\\w$-]+")), element,
             subject + " needs simple names, as they were in the source");
         final Saved saved = element.getAnnotation(Saved.class);
         final Config config = element.getAnnotation(Config.class);
@@ -147,22 +140,22 @@ record AnnotationUses(ProjectSources project, ValueUses uses, Findings findings)
             Job.class).anyMatch((it) -> element.getAnnotation(it) != null);
         final boolean isOfGame = uses.isTyped(element) || element.getAnnotation(Input.class) != null;
         final String ofGame = subject + " has no effect in a typed game: its older clients are outdated after a rename";
-        findings.errorUnless(works || !isOfGame, element, ofGame);
+        findings.unless(works || !isOfGame, element, ofGame);
         findings.warnUnless(!works || !isOfGame, element, ofGame);
-        findings.errorUnless(works || saved == null && config == null, element,
+        findings.unless(works || saved == null && config == null, element,
             subject + " has no effect, since @Saved or @Config gives the name; keep the earlier name there");
         findings.warnUnless(works || isOfGame || saved != null || config != null || !project.isWhole, element,
             subject + " has no effect: no document, timer, file or call has this name");
     }
 
-    static boolean hasPublic(final TypeElement type)
+    private static boolean hasPublic(final TypeElement type)
     {
         return Stream.concat(Stream.of(type), type.getRecordComponents().stream())
             .anyMatch((it) -> it.getAnnotation(Config.Public.class) != null);
     }
 
     /** Returns the simple names of the parts of a type, without Optional. */
-    static List<String> kindsOf(final TypeMirror type)
+    private static List<String> kindsOf(final TypeMirror type)
     {
         return ValueUses.partsOf(type).map(Object::toString).filter((it) -> !it.startsWith("java.util.Optional<"))
             .map((it) -> it.replaceFirst("<.*", "").replaceFirst(".*[. ]", "")).toList();

@@ -1,6 +1,5 @@
 package io.muster.game.typed.processor;
 
-import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.Shape;
 import io.muster.game.typed.wire.ShapeParser;
 
@@ -12,7 +11,7 @@ import java.util.stream.Collectors;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 
-/** The generated writers and readers of one game in one format, and its named types. */
+/** The generated writers and readers of one game, and its named types. */
 final class CodecSource
 {
     /** Separates the statements of a generated method. */
@@ -20,7 +19,6 @@ final class CodecSource
     static final String UNLESS_NULL = "if (v == null) return;" + LINE;
 
     final StringBuilder methods = new StringBuilder();
-    final int format;
 
     private final ShapeParser parser = new ShapeParser();
     private final Map<List<?>, String> names = new LinkedHashMap<>();
@@ -28,27 +26,15 @@ final class CodecSource
     private final boolean rewinds;
     private int count;
 
-    CodecSource(final int format, final boolean rewinds)
+    CodecSource(final boolean rewinds)
     {
-        this.format = format;
         this.rewinds = rewinds;
     }
 
-    int slotsMax()
-    {
-        return format == 1 ? Shape.SLOTS_MAX : GameShape.LARGE_SLOTS_MAX;
-    }
-
-    /** A snapshot of format 2 has objects, so only inputs and past states are read from slots. */
+    /** A snapshot has objects, so only inputs and past states are read from slots. */
     boolean isRead(final Site site)
     {
-        return format == 1 || site.use() == Site.Use.INPUT || rewinds && site.isInState();
-    }
-
-    /** @param feature the subject of the error. */
-    void requireFormat2(final Site site, final Object feature)
-    {
-        site.require(format == 2, feature + " needs @Rules(format = 2)");
+        return site.use() == Site.Use.INPUT || rewinds && site.isInState();
     }
 
     /** Adds a constant, and returns its name. */
@@ -58,11 +44,11 @@ final class CodecSource
         return "C" + count++;
     }
 
-    /** Returns the text that stands for a class or an enum: its name in format 2, and otherwise its shape. */
+    /** Returns the text that stands for a class or an enum, and defines its name. */
     String named(final TypeElement type, final String text)
     {
         final List<?> key = List.of(type, text);
-        if (format == 2 && !names.containsKey(key))
+        if (!names.containsKey(key))
         {
             // A sealed class that has objects of its own is both a union and a record.
             String name = (text.startsWith(Shape.UNION) && !type.getModifiers().contains(Modifier.ABSTRACT) ?
@@ -78,7 +64,7 @@ final class CodecSource
             definitions.put(name, text);
         }
 
-        return format == 2 ? "use " + names.get(key) : text;
+        return "use " + names.get(key);
     }
 
     /** Returns the text of a shape after the definitions of the named types. */

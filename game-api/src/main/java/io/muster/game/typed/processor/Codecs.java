@@ -3,6 +3,7 @@ package io.muster.game.typed.processor;
 import io.muster.game.typed.IdIn;
 import io.muster.game.typed.Max;
 import io.muster.game.typed.Range;
+import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.Shape;
 
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class Codecs
         final String text = codec.text().replaceFirst("^(optional )+", "");
         site.require(variable.getAnnotation(Range.class) == null || text.matches("(int|float) .*"),
             "@Range is for a byte, a short, an int or a float");
-        site.require(variable.getAnnotation(Max.class) == null || text.matches("(text|list|map|entities|dict) .*"),
+        site.require(variable.getAnnotation(Max.class) == null || text.matches("(text|list|entities|dict) .*"),
             "@Max is for a string, a collection, an array or Entities; a number has a @Range");
         return codec;
     }
@@ -71,8 +72,8 @@ final class Codecs
         final String name = declared != null ? declared.getQualifiedName().toString() :
             type.getKind().name().toLowerCase(Locale.ROOT);
         final Max max = site.limit(Max.class);
-        site.require(max == null || max.value() > 0 && max.value() <= source.slotsMax(),
-            "@Max is 1 to " + source.slotsMax());
+        site.require(max == null || max.value() > 0 && max.value() <= GameShape.LARGE_SLOTS_MAX,
+            "@Max is 1 to " + GameShape.LARGE_SLOTS_MAX);
         if (collections.isCollection(type, name))
         {
             site.require(max != null, site.isOutermost() ?
@@ -125,7 +126,6 @@ final class Codecs
     private Codec optional(
         final TypeMirror type, final Site site, final Codec element, final String value, final String wrapper)
     {
-        source.requireFormat2(site, "an optional value");
         site.require(site.use() != Site.Use.INPUT, "an input cannot have an optional value; use a List with @Max(1)");
         final boolean isOptional = element.shape().is(Shape.OPTIONAL);
         return source.add(site, type, isOptional ? element.text() : Shape.OPTIONAL + " " + element.text(),

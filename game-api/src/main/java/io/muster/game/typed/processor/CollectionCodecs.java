@@ -1,6 +1,7 @@
 package io.muster.game.typed.processor;
 
 import io.muster.game.typed.Entities;
+import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.Shape;
 
 import java.util.List;
@@ -57,31 +58,30 @@ final class CollectionCodecs
         final String name = type instanceof DeclaredType it ? it.asElement().getSimpleName().toString() : "";
         final Codec element = arguments.size() == 2 ?
             entry(arguments.get(0), arguments.get(1), site.inner()) : codecs.of(arguments.get(0), site.inner());
-        final int extra = name.equals("Entities") ? source.format : 0;
-        site.require((long)max * (extra + element.slots()) <= source.slotsMax(),
-            site.variable().getSimpleName() + " has more than " + source.slotsMax() + " slots; lower its @Max");
+        final int extra = name.equals("Entities") ? 2 : 0;
+        site.require((long)max * (extra + element.slots()) <= GameShape.LARGE_SLOTS_MAX,
+            site.variable().getSimpleName() + " has more than " + GameShape.LARGE_SLOTS_MAX +
+            " slots; lower its @Max");
 
         final String limit = ", " + max + ", " + site.label() + ")";
         final String shape = " " + max + " " + element.text();
         final String writer = ", s, at, " + element.slots() + ", Codecs::w" + element.number() + ");";
         final String reader = element.slots() + ", Codecs::r" + element.number() + ");";
-        final String helper = source.format == 1 ? "Fields" : "LargeFields";
         final Codec codec = switch (name)
         {
             case "" -> array(type, site, element, "list" + shape, "Fields.cut(v.length" + limit);
             case "Entities" ->
             {
                 site.require(site.use() != Site.Use.INPUT, "an input cannot have Entities; use a List");
-                yield source.add(site, type, (source.format == 1 ? "map" : Shape.ENTITIES) + shape,
-                    UNLESS_NULL + helper + ".putEntities(v, Fields.placesWithin(v" + limit + writer,
-                    "return " + helper + ".getEntities(old, s, at, " + max + ", " + reader);
+                yield source.add(site, type, Shape.ENTITIES + shape,
+                    UNLESS_NULL + "LargeFields.putEntities(v, Fields.placesWithin(v" + limit + writer,
+                    "return LargeFields.getEntities(old, s, at, " + max + ", " + reader);
             }
-            case "List" -> source.add(site, type, "list" + shape, UNLESS_NULL +
-                (source.format == 1 ? "Fields.putList" : "LargeFields.putAll") + "(v, Fields.cut(v.size()" + limit +
-                writer, "return Fields.getList(old, s, at, " + reader);
+            case "List" -> source.add(site, type, "list" + shape,
+                UNLESS_NULL + "LargeFields.putAll(v, Fields.cut(v.size()" + limit + writer,
+                "return Fields.getList(old, s, at, " + reader);
             default ->
             {
-                source.requireFormat2(site, name);
                 final String what = arguments.size() == 2 ? "Map(" : "All(";
                 yield source.add(site, type, (arguments.size() == 2 ? Shape.DICT : "list") + shape,
                     UNLESS_NULL + "LargeFields.put" + what + "v, Fields.cut(v.size()" + limit + writer,
@@ -112,7 +112,6 @@ final class CollectionCodecs
 
     private Codec entry(final TypeMirror keyType, final TypeMirror valueType, final Site site)
     {
-        source.requireFormat2(site, "a map");
         site.require(site.use() != Site.Use.INPUT, "an input cannot have a map; use a List of records");
         final TypeElement declared = keyType instanceof DeclaredType it ? (TypeElement)it.asElement() : null;
         final String name = declared == null ? "" : declared.getQualifiedName().toString();

@@ -5,17 +5,11 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.tools.Diagnostic;
 
-/** Reports what is wrong in a project that an earlier release has compiled without complaint. */
-record Findings(Messager messager, boolean hasEdition)
+/** Reports the declarations of a project that compile as Java, but do not do what they appear to do. */
+record Findings(Messager messager)
 {
-    /** Reports an error with the edition, and otherwise a warning. */
+    /** Reports an error. */
     void unless(final boolean isValid, final Element element, final String sentence)
-    {
-        errorUnless(isValid || !hasEdition, element, sentence);
-        warnUnless(isValid || hasEdition, element, sentence + " (an error with @Edition(1))");
-    }
-
-    void errorUnless(final boolean isValid, final Element element, final String sentence)
     {
         if (!isValid)
         {

@@ -2,6 +2,7 @@ package io.muster.game.typed.processor;
 
 import io.muster.game.Stage;
 import io.muster.game.typed.Rules;
+import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.Shape;
 import io.muster.game.typed.wire.ShapeParser;
 
@@ -18,41 +19,32 @@ final class GameLimits
     /** The hidden fields outside {@link io.muster.game.typed.Near} times the seats: each tick looks at all of them. */
     private static final int SEEN_FIELDS_MAX = 1_000_000;
 
-    /** The text of format 2 is a constant of a class, which has less than 64 KiB. */
+    /** The text of a shape is a constant of a class, which has less than 64 KiB. */
     private static final int TEXT_BYTES_MAX = 15 * Stage.OUTPUT_BYTES_MAX;
 
     private GameLimits()
     {
     }
 
-    static void check(final TypeElement game, final String text, final CodecSource source)
+    static void check(final TypeElement game, final String text)
     {
         final Rules rules = game.getAnnotation(Rules.class);
         final Shape whole = Shape.parse(text);
         final Shape state = whole.member("state").shape();
         for (final Shape.Member part : whole.members())
         {
-            Mistake.unless(part.shape().slots() <= source.slotsMax(), game, "the game has " + part.shape().slots() +
-                " slots in its " + part.name() + ", and the limit is " + source.slotsMax() + "; lower a @Max");
+            Mistake.unless(part.shape().slots() <= GameShape.LARGE_SLOTS_MAX, game,
+                "the game has " + part.shape().slots() + " slots in its " + part.name() + ", and the limit is " +
+                GameShape.LARGE_SLOTS_MAX + "; lower a @Max");
         }
 
-        final long copies = rules.rewindTicks() + (source.format == 1 && has(state, "owner|team|[0-9]+") ?
-            rules.seatsMax() : 0);
-        Mistake.unless(copies * state.slots() <= COPIED_SLOTS_MAX, game, "the copies of the state have more than " +
-            COPIED_SLOTS_MAX + " slots; lower a @Max" + (source.format == 1 ? ", seatsMax" : "") + " or rewindTicks");
+        Mistake.unless((long)rules.rewindTicks() * state.slots() <= COPIED_SLOTS_MAX, game,
+            "the copies of the state have more than " + COPIED_SLOTS_MAX + " slots; lower a @Max or rewindTicks");
         Mistake.unless(rules.seatsMax() * seenFieldsOf(state) <= SEEN_FIELDS_MAX, game, "the fields with @SeenBy" +
             " times the seats are more than " + SEEN_FIELDS_MAX + "; lower a @Max or seatsMax, or use @Near");
         Mistake.unless(depthOf(whole) <= ShapeParser.DEPTH_MAX, game, "the types are nested too deeply");
-        final int bytesMax = source.format == 1 ? Stage.OUTPUT_BYTES_MAX : TEXT_BYTES_MAX;
-        Mistake.unless(text.getBytes(StandardCharsets.UTF_8).length <= bytesMax, game,
-            "the names and types of the game take more than " + bytesMax + " bytes");
-    }
-
-    /** True if a field of a shape has a role that matches a pattern. */
-    static boolean has(final Shape shape, final String roles)
-    {
-        return shape.element() != null ? has(shape.element(), roles) :
-            shape.members().stream().anyMatch((it) -> it.role().matches(roles) || has(it.shape(), roles));
+        Mistake.unless(text.getBytes(StandardCharsets.UTF_8).length <= TEXT_BYTES_MAX, game,
+            "the names and types of the game take more than " + TEXT_BYTES_MAX + " bytes");
     }
 
     private static long seenFieldsOf(final Shape shape)

@@ -49,8 +49,7 @@ final class ObjectCodecs
 
     Codec of(final TypeElement type, final Site site)
     {
-        final boolean isUnion = type.getModifiers().contains(Modifier.SEALED) && (source.format == 2 ||
-            type.getModifiers().contains(Modifier.ABSTRACT)) && site.variable().getKind().isField();
+        final boolean isUnion = type.getModifiers().contains(Modifier.SEALED) && site.variable().getKind().isField();
         final Codec codec = isUnion ? union(type, site) : record(type, site);
         final String read = "return " + codec.read("old", 0) + ";";
         // A constructor may reject what a player has sent, or the zeros that stand for null in a past state.
@@ -63,7 +62,6 @@ final class ObjectCodecs
 
     private Codec union(final TypeElement type, final Site site)
     {
-        source.requireFormat2(site, "a sealed hierarchy");
         site.require(site.use() != Site.Use.INPUT, "an input cannot have a sealed type; declare an input for each");
         final List<TypeElement> variants = variantsOf(type).distinct().toList();
         final StringBuilder text = new StringBuilder(Shape.UNION + " " + variants.size());
@@ -104,17 +102,11 @@ final class ObjectCodecs
         if (!records.containsKey(key))
         {
             final boolean isRecord = type.getKind() == ElementKind.RECORD;
-            final boolean extendsNothing = type.getSuperclass().toString().equals("java.lang.Object");
             Mistake.unless(isRecord || type.getKind() == ElementKind.CLASS && type.getTypeParameters().isEmpty(), type,
                 type.getSimpleName() + " must be a record, a class, or a sealed hierarchy of them");
             Mistake.unless(isRecord || !source.isRead(site) || isCreatable(type), type, type.getSimpleName() +
                 " must be a record, or a static class with a constructor without parameters that is not private," +
                 " since inputs and past states are created from their fields");
-            if (!isRecord && !extendsNothing)
-            {
-                source.requireFormat2(site, "a subclass");
-            }
-
             open.push(type);
             records.put(key, fields(type, site, isRecord));
             open.pop();
@@ -154,7 +146,7 @@ final class ObjectCodecs
 
             final FieldAccess access = FieldAccess.of(field);
             final String value = "v." + access.read();
-            final boolean isHidden = source.format == 2 && field.getAnnotation(SeenBy.class) != null;
+            final boolean isHidden = field.getAnnotation(SeenBy.class) != null;
             final boolean isFinal = !isRecord && field.getModifiers().contains(Modifier.FINAL);
             final boolean isKept = isFinal || !isRecord && codec.shape().is(Shape.ENTITIES);
             text.append(String.join(" ", "", field.getSimpleName(), roleOf(field, codec, use),
@@ -179,7 +171,7 @@ final class ObjectCodecs
     {
         final VariableElement field = (VariableElement)site.variable();
         final int depth = open.size();
-        if (source.format == 2 && field.getModifiers().contains(Modifier.TRANSIENT))
+        if (field.getModifiers().contains(Modifier.TRANSIENT))
         {
             return null;
         }

@@ -38,7 +38,6 @@ final class ReferenceCodecs
         site.require(found.size() == 1 && site.isInState(), mark == null ?
             type + " contains itself; keep it in Entities of the state, and refer to it with @IdIn" :
             "@IdIn is for the state, which needs a field " + mark.value() + " with Entities of " + type);
-        codecs.source.requireFormat2(site, "a reference to an entity");
         root = root != null ? root : codecs.source.constant("ThreadLocal<" + state + ">", "new ThreadLocal<>()");
         final String entities = root + ".get()." + FieldAccess.of(found.get(0)).read();
         return codecs.source.add(site, type, Shape.OPTIONAL + " int 0 " + Integer.MAX_VALUE,

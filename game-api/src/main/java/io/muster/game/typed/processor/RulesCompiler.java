@@ -5,11 +5,11 @@ import io.muster.game.Edition;
 import io.muster.game.Formerly;
 import io.muster.game.GameType;
 import io.muster.game.Saved;
-import io.muster.game.runner.Editions;
+import io.muster.game.old.JarMark;
+import io.muster.game.runner.JarIndex;
 import io.muster.game.service.Service;
 import io.muster.game.typed.Input;
 import io.muster.game.typed.Rules;
-import io.muster.game.typed.TypedGameType;
 
 import java.io.IOException;
 import java.io.Writer;
@@ -36,7 +36,6 @@ public final class RulesCompiler extends AbstractProcessor
     private final List<Site> sites = new ArrayList<>();
 
     private ServiceIndex services;
-    private EditionFile edition;
     private boolean hasFailed;
     private boolean isFirstRound = true;
 
@@ -45,15 +44,17 @@ public final class RulesCompiler extends AbstractProcessor
     {
         super.init(environment);
         services = new ServiceIndex(environment);
-        edition = new EditionFile(environment);
+        // A project without annotations has no round of processing.
+        new OutputFile(environment, JarMark.FILE).write(List.of(JarMark.TEXT));
     }
 
     @Override
     public Set<String> getSupportedAnnotationTypes()
     {
-        return Set.of(Rules.class.getPackageName() + ".*", Config.class.getName(), Config.class.getName() + ".*",
-            Saved.class.getName(), Service.class.getPackageName() + ".*", Edition.class.getName(),
-            Formerly.class.getName());
+        // The sources beside the classes of Kotlin may have no annotation.
+        return hasCompiledClasses() ? Set.of("*") : Set.of(Rules.class.getPackageName() + ".*", Config.class.getName(),
+            Config.class.getName() + ".*", Saved.class.getName(), Service.class.getPackageName() + ".*",
+            Edition.class.getName(), Formerly.class.getName());
     }
 
     @Override
@@ -78,7 +79,9 @@ public final class RulesCompiler extends AbstractProcessor
             round.getElementsAnnotatedWith(Input.class).stream()
                 .filter((method) -> method.getEnclosingElement().getAnnotation(Rules.class) == null)
                 .forEach((method) -> report(new Mistake(method, "@Input is for a method of a class with @Rules")));
-            edition.add(round);
+            round.getElementsAnnotatedWith(Edition.class).stream()
+                .filter((it) -> it.getAnnotation(Edition.class).value() != 1).forEach((it) -> report(
+                new Mistake(it, "remove @Edition, since all projects have the same rules; see the upgrade notes")));
             services.add(round);
             final ProjectSources project = new ProjectSources(processingEnv, round, classesFile().lines());
             for (final TypeElement game : ElementFilter.typesIn(round.getElementsAnnotatedWith(Rules.class)))
@@ -97,7 +100,6 @@ public final class RulesCompiler extends AbstractProcessor
                 classesFile().write(hasFailed ? classesFile().lines() : classes);
                 services.write();
                 register();
-                edition.write();
             }
         }
         catch (final Mistake mistake)
@@ -109,18 +111,23 @@ public final class RulesCompiler extends AbstractProcessor
             report(new Mistake(null, "cannot write the generated files: " + ex));
         }
 
-        return true;
+        return !hasCompiledClasses();
+    }
+
+    private boolean hasCompiledClasses()
+    {
+        return processingEnv.getOptions().containsKey(CompiledClasses.OPTION);
     }
 
     private OutputFile classesFile()
     {
-        return new OutputFile(processingEnv, Editions.CLASSES);
+        return new OutputFile(processingEnv, JarIndex.CLASSES);
     }
 
     private void check(final ProjectSources project)
     {
         project.topLevel.forEach((it) -> classes.add(it.toString()));
-        final Findings findings = new Findings(processingEnv.getMessager(), edition.isDeclared());
+        final Findings findings = new Findings(processingEnv.getMessager());
         final ValueUses uses = new ValueUses(project);
         sites.forEach(uses::addTyped);
         new AnnotationUses(project, uses, findings).check();
@@ -131,24 +138,9 @@ public final class RulesCompiler extends AbstractProcessor
 
     private void generate(final TypeElement game, final List<TypeElement> inPackage) throws IOException
     {
-        final int declared = game.getAnnotation(Rules.class).format();
-        Mistake.unless(declared != 1 || !edition.isDeclared(), game, "the edition has format 2; remove format = 1");
-        final int format = edition.isDeclared() ? 2 : declared;
-        Mistake mistake = generate(game, inPackage, format == 2 ? 2 : 1);
-        mistake = mistake != null && format == 0 ? generate(game, inPackage, 2) : mistake;
-        if (mistake != null)
-        {
-            report(mistake);
-        }
-    }
-
-    /** Returns the first reason why a game does not fit a format, or null if its type has been generated. */
-    private Mistake generate(final TypeElement game, final List<TypeElement> inPackage, final int format)
-        throws IOException
-    {
         try
         {
-            final TypeSource type = new TypeSource(processingEnv, game, inPackage, format, edition.isDeclared());
+            final TypeSource type = new TypeSource(processingEnv, game, inPackage);
             final String source = type.generate();
             final String name = (type.packageName.isEmpty() ? "" : type.packageName + ".") + type.simpleName;
             try (Writer out = processingEnv.getFiler().createSourceFile(name, game).openWriter())
@@ -158,16 +150,14 @@ public final class RulesCompiler extends AbstractProcessor
 
             generated.add(name);
             sites.addAll(type.codecs.sites);
-            type.advise();
-            return null;
         }
         catch (final Mistake mistake)
         {
-            return mistake;
+            report(mistake);
         }
         catch (final IllegalArgumentException tooLarge)
         {
-            return new Mistake(game, tooLarge.getMessage());
+            report(new Mistake(game, tooLarge.getMessage()));
         }
     }
 
@@ -177,9 +167,6 @@ public final class RulesCompiler extends AbstractProcessor
         final OutputFile file = new OutputFile(processingEnv, SERVICES);
         final Set<String> lines = new LinkedHashSet<>(file.lines());
         lines.removeIf((line) -> typeOf(line) == null);
-        lines.forEach((line) -> Mistake.unless(!edition.isNew() || generated.contains(line) ||
-            !typeOf(line).getSuperclass().toString().startsWith(TypedGameType.class.getName()), null,
-            line + " has been generated without the edition; build the whole project again"));
         if (!generated.isEmpty())
         {
             lines.addAll(generated);

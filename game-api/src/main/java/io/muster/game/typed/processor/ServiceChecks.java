@@ -1,6 +1,5 @@
 package io.muster.game.typed.processor;
 
-import io.muster.game.Config;
 import io.muster.game.Saved;
 import io.muster.game.service.Callable;
 import io.muster.game.service.Job;
@@ -8,9 +7,7 @@ import io.muster.game.service.On;
 import io.muster.game.service.Service;
 import io.muster.game.typed.processor.ValueUses.Purpose;
 
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -32,10 +29,6 @@ record ServiceChecks(ProjectSources project, ValueUses uses, Findings findings)
             .forEach((it) -> findings.unless(it.getAnnotationMirrors().stream()
             .noneMatch((mark) -> mark.getAnnotationType().toString().equals("org.jetbrains.annotations.Nullable")) ||
             CompiledClasses.placeOf(it).isEmpty(), it, Findings.nameOf(it) + " cannot be null; use an Optional"));
-        if (!findings.hasEdition())
-        {
-            checkLongs();
-        }
     }
 
     private void checkService(final TypeElement service)
@@ -70,33 +63,6 @@ record ServiceChecks(ProjectSources project, ValueUses uses, Findings findings)
                 " is never called: it must be static, in a record with @Saved(version = 2) or higher");
             findings.unless(!method.toString().equals("initial()") || isStatic ||
                 !method.getReturnType().equals(record.asType()), method, Findings.nameOf(method) + " must be static");
-        }
-    }
-
-    /** One warning names all places, since most of them have times and amounts, which are small enough. */
-    private void checkLongs()
-    {
-        final Set<Element> shown = new LinkedHashSet<>();
-        ElementFilter.typesIn(project.elements).stream().filter(AnnotationUses::hasPublic)
-            .forEach((it) -> addPublic(it, shown));
-        final List<Element> longs = Stream.concat(shown.stream(), project.elements.stream().filter((it) ->
-            it.getAnnotation(Callable.class) != null ? ValueUses.isForPlayers(it) :
-            it.getKind() == ElementKind.FIELD && uses.has(it, Purpose.SENT_TO_PLAYERS)))
-            .filter((it) -> AnnotationUses.kindsOf(it instanceof ExecutableElement method ? method.getReturnType() :
-            it.asType()).stream().anyMatch("long"::equalsIgnoreCase)).toList();
-        longs.stream().limit(1).forEach((first) -> findings.warnUnless(false, first, "without @Edition(1), TypeScript" +
-            " rounds a long beyond 2^53 in " + String.join(", ", longs.stream().map(Findings::nameOf).toList())));
-    }
-
-    private static void addPublic(final TypeElement type, final Set<Element> shown)
-    {
-        final boolean isWhole = type.getAnnotation(Config.Public.class) != null || !AnnotationUses.hasPublic(type);
-        for (final Element component : type.getRecordComponents())
-        {
-            if ((isWhole || component.getAnnotation(Config.Public.class) != null) && shown.add(component))
-            {
-                ValueUses.declaredIn(component.asType()).forEach((it) -> addPublic((TypeElement)it, shown));
-            }
         }
     }
 }

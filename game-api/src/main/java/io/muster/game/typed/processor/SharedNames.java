@@ -42,7 +42,7 @@ record SharedNames(ProjectSources project, ValueUses uses, Findings findings)
             .map(Element::getEnclosingElement).filter((it) -> it.getKind() != ElementKind.CONSTRUCTOR).distinct()
             .forEach((outer) -> forClashes(outer instanceof ExecutableElement method ? method.getParameters() :
             ValueUses.membersOf(outer), SharedNames::namesOf,
-                (it, both) -> findings.errorUnless(false, it, both + "; a name in @Formerly cannot be used again")));
+                (it, both) -> findings.unless(false, it, both + "; a name in @Formerly cannot be used again")));
     }
 
     /** Classes that all give the same name in their annotations share it on purpose. */

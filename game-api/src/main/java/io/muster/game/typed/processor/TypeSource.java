@@ -22,7 +22,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.annotation.processing.Messager;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -34,7 +33,6 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
-import javax.tools.Diagnostic;
 
 /** Checks one game with {@link Rules}, and generates the source of its game type. */
 final class TypeSource
@@ -59,21 +57,14 @@ final class TypeSource
     private final Rules rules;
     private final TypeMirror state;
     private final CodecSource source;
-    private final boolean hasEdition;
     private String shape;
 
     /** @throws Mistake if the class is no typed game. */
-    TypeSource(
-        final ProcessingEnvironment environment,
-        final TypeElement game,
-        final List<TypeElement> inPackage,
-        final int format,
-        final boolean hasEdition)
+    TypeSource(final ProcessingEnvironment environment, final TypeElement game, final List<TypeElement> inPackage)
     {
         this.environment = environment;
         this.game = game;
         this.inPackage = inPackage;
-        this.hasEdition = hasEdition;
         packageName = environment.getElementUtils().getPackageOf(game).getQualifiedName().toString();
         simpleName = game.getSimpleName() + "Type";
         rules = game.getAnnotation(Rules.class);
@@ -81,7 +72,7 @@ final class TypeSource
         Mistake.unless(parent != null && parent.asElement().toString().equals(TypedGame.class.getName()) &&
             !parent.getTypeArguments().isEmpty(), game, "a class with @Rules extends TypedGame<ItsState>");
         state = parent.getTypeArguments().get(0);
-        source = new CodecSource(format, rules.rewindTicks() > 0);
+        source = new CodecSource(rules.rewindTicks() > 0);
         codecs = new Codecs(environment, game, state, source);
     }
 
@@ -96,7 +87,7 @@ final class TypeSource
             " static class with a constructor without parameters, not a record, since the game changes its fields");
         shape = source.withTypes(
             "record 3 state - " + codec.text() + " inputs - " + inputs() + " events - " + events());
-        GameLimits.check(game, shape, source);
+        GameLimits.check(game, shape);
         final String read = !source.isRead(site) ? "throw new IllegalStateException(\"a snapshot has objects\");" :
             codecs.references.around("Codecs.r" + codec.number() + "(state, s, 0);", 2);
         return (packageName.isEmpty() ? "" : "package " + packageName + ";\n\n") + String.format(Locale.ROOT, """
@@ -136,39 +127,16 @@ final class TypeSource
             source.methods.toString().indent(4), read);
     }
 
-    /** Tells the author what is valid but may surprise. To be called after {@link #generate}. */
-    void advise()
-    {
-        final Messager messager = environment.getMessager();
-        final Shape declared = Shape.parse(shape).member("state").shape();
-        if (rules.spectatorsMax() > 0 && spectatorsSee() == Rules.Spectators.UNDECIDED &&
-            GameLimits.has(declared, "[0-9]+"))
-        {
-            messager.printMessage(Diagnostic.Kind.WARNING, "spectators see all entities with @Near, so a player can" +
-                " spectate to find them; decide with @Rules(spectatorsSee = ALL, NEAR or NONE)", game);
-        }
-
-        if (!hasEdition && rules.format() == 0 && (source.format == 2 || GameLimits.has(declared, "owner|team")))
-        {
-            messager.printMessage(Diagnostic.Kind.NOTE, source.format == 2 ?
-                "the game has format 2, which the SDKs of 0.3 cannot read; confirm with @Rules(format = 2)" :
-                "clients cannot tell a hidden field from zero; choose @Rules(format = 2), or keep format = 1", game);
-        }
-
-        otherEvents().filter((it) -> source.format == 1).forEach((it) -> messager.printMessage(Diagnostic.Kind.WARNING,
-            game.getSimpleName() + " cannot send " + it + "; declare it directly in the game, or @Rules(format = 2)",
-            game));
-    }
-
+    /** A node of 0.5 would show everything for UNDECIDED. */
     private Rules.Spectators spectatorsSee()
     {
-        return hasEdition && rules.spectatorsSee() == Rules.Spectators.UNDECIDED ?
-            Rules.Spectators.NONE : rules.spectatorsSee();
+        return rules.spectatorsSee() == Rules.Spectators.UNDECIDED ? Rules.Spectators.NONE : rules.spectatorsSee();
     }
 
     private void checkGame()
     {
-        Mistake.unless(rules.format() >= 0 && rules.format() <= 2, game, "the format is 1 or 2");
+        Mistake.unless(rules.format() == 0 || rules.format() == 2, game, "remove format = " + rules.format() +
+            ", generate the types of the clients again, and release the clients; see the upgrade notes");
         Mistake.unless(ObjectCodecs.isCreatable(game), game, "the game needs a constructor without parameters");
         codecs.requireVisible(game, game);
         Mistake.unless(rules.name().matches("[a-z0-9-]{1,16}"), game, "the name has 1 to 16 of a-z 0-9 -");
@@ -316,8 +284,7 @@ final class TypeSource
     private String events()
     {
         final Map<String, String> shapes = new LinkedHashMap<>();
-        for (final TypeElement event : Stream.concat(ownEvents(), otherEvents().limit(source.format == 2 ?
-            Long.MAX_VALUE : 0)).toList())
+        for (final TypeElement event : Stream.concat(ownEvents(), otherEvents()).toList())
         {
             final Codec codec = codecs.of(event.asType(), new Site(event, Site.Use.EVENT, false));
             Mistake.unless(codec.shape().kind() == Shape.ValueKind.RECORD, event, "an event is a record or a class");

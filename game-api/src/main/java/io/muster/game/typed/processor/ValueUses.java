@@ -56,7 +56,7 @@ final class ValueUses
         timers.forEach((it) -> add(it, Purpose.STORED));
     }
 
-    static boolean isForPlayers(final Element method)
+    private static boolean isForPlayers(final Element method)
     {
         return method.getAnnotation(Callable.class).value() == Callable.Callers.PLAYERS;
     }

@@ -1,7 +1,6 @@
 package io.muster.game.typed.processor;
 
 import io.muster.game.runner.CompiledProject;
-import io.muster.game.runner.Editions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class FindingsTest
 {
-    /** A comment has the message of its line: for the edition an error (!), always a warning (?), or nothing (-). */
+    /** A comment has the message of its line: an error (!) or a warning (?). */
     private static final String SOURCE = """
         @Service class Shop extends Base { // ? uses Math.random
         static int stock; // ! changes the static Shop.stock
@@ -34,11 +33,12 @@ class FindingsTest
         @Callable void d(Call c, @Range(min = 9, max = 1) int n) { } // ! is empty
         void helper(@Range(min = 1, max = 9) int n) { } // ! @Range on Shop.helper.n has no effect
         @On(Hook.CHAT) String chat(Call c, @Max(9) String s) { return s; } // ! @Max on Shop.chat.s has no effect
-        @Callable long id(Call c) { return 1; } // - rounds a long beyond 2^53 in Shop.id
+        @Callable long id(Call c) { return 1; }
         @Notice record Won(@SeenBy(SeenBy.Audience.NOBODY) int luck) { } // ! a service sends the whole record
-        @Saved record State(@Max(3) String s) { } // - only with @Edition(1)
+        @Saved record State(@Max(3) String s) { }
         record Due(@MayBeNull String s) { } // ! use an Optional
         @On(Hook.TIMER) void due(Call c, Due due) { }
+        record Guest(@Range(min = 1, max = 9) int level, @Max(9) String name) { }
         record Loose(@Config.Public int n) { } // ! @Config.Public on Shop.Loose
         @Formerly("Old") record Unused() { } // ? @Formerly on Shop.Unused has no effect
         @Saved record Hero() { static void upgrade(int from, Map<String, Object> it) { } } // ! is never called
@@ -52,7 +52,7 @@ class FindingsTest
         record Due() { } } // ! by which a timer finds its method
         @Service class Bank { @Callable void pay(Call c) { } }
         @Service class Branch extends Bank { } // ! does not offer the inherited Bank.pay
-        @Rules(name = "demo", seatsMax = 2, format = 2) class Demo extends TypedGame<Demo.World> {
+        @Rules(name = "demo", seatsMax = 2) class Demo extends TypedGame<Demo.World> {
         static transient int round; // ! all instances share the static Demo.round
         transient int[] cells = new int[9]; // ! resets the transient Demo.cells
         static class World { @Owner int seat; @Max(3) String name; Step last;
@@ -60,7 +60,7 @@ class FindingsTest
         @Range(min = 0, max = 9) int lives; } // ! @Range on Demo.World.lives has no effect
         record Step(@Range(min = 0, max = 1) int dx) { }
         @Input void go(@Range(min = 0, max = 0) int seat, Step step) { } } // ! @Range on Demo.go.seat
-        @Rules(name = "maze", seatsMax = 2, format = 2) class Maze extends TypedGame<Maze.Hall> implements AfterRestore
+        @Rules(name = "maze", seatsMax = 2) class Maze extends TypedGame<Maze.Hall> implements AfterRestore
         { transient int[] cells; public void afterRestore() { } static class Hall { int x; } }
         """;
     private static final String GAME = """
@@ -72,15 +72,9 @@ class FindingsTest
     private Path folder;
 
     @Test
-    void shouldWarnWithoutTheEdition() throws IOException
+    void shouldRefuseWhatHasNoEffectOrLosesData() throws IOException
     {
-        assertMessages(SOURCE, Map.of('!', "NOTE warning:", '?', "NOTE warning:", '-', "NOTE warning:"));
-    }
-
-    @Test
-    void shouldRefuseWithTheEdition() throws IOException
-    {
-        assertMessages(SOURCE + CompiledProject.EDITION, Map.of('!', "ERROR", '?', "NOTE warning:"));
+        assertMessages(SOURCE, Map.of('!', "ERROR", '?', "NOTE warning:"));
     }
 
     @Test
@@ -108,19 +102,42 @@ class FindingsTest
     }
 
     @Test
-    void shouldKeepTheEditionThroughIncrementalBuildsUntilItIsRemoved() throws IOException
+    void shouldFindASharedNameInAnIncrementalBuild() throws IOException
+    {
+        new CompiledProject(folder).load("@Saved record State() { }");
+
+        assertMessages("class Zoo { @Saved record State() { } } // ! share one collection", Map.of('!', "ERROR"));
+    }
+
+    @Test
+    void shouldMarkAProjectWithoutAnyAnnotationAsNodesOfTheLastReleaseExpect() throws IOException
+    {
+        new CompiledProject(folder).load("class Plain { }");
+
+        assertEquals(List.of("1"), Files.readAllLines(folder.resolve("classes/META-INF/muster/edition")));
+    }
+
+    @Test
+    void shouldGenerateTheSameTypeWithTheFormerSwitchesOfTheSafeRules() throws IOException
     {
         final CompiledProject project = new CompiledProject(folder);
-        project.load(CompiledProject.EDITION + " @Saved record State() { }");
-
-        assertEquals(1, Editions.of(project.load(GAME)));
+        project.load(GAME);
         final String type = Files.readString(folder.resolve("classes/DemoType.java"));
+
+        assertEquals(List.of(), project.compile("@Edition(1) " + GAME.replace("= 1)", "= 1, format = 2)")));
+
+        assertEquals(type, Files.readString(folder.resolve("classes/DemoType.java")));
         assertTrue(type.contains("\"type World ") && type.contains("Spectators.NONE"), type);
-        assertMessages("class Zoo { @Saved record State() { } } // ! share one collection", Map.of('!', "ERROR"));
-        assertMessages("@Edition(1) class Second { } // ! Project has it already", Map.of('!', "ERROR"));
-        assertEquals(0, Editions.of(project.load("class Project { }")));
-        assertMessages("@Edition(2) class Project { } // ! there is no edition 2", Map.of('!', "ERROR"));
-        assertTrue(project.compile(CompiledProject.EDITION).get(0).contains("build the whole project again"));
+    }
+
+    @Test
+    void shouldNameTheStepForTheOtherSideOfAFormerSwitch() throws IOException
+    {
+        assertMessages("""
+            @Edition(0) class Project { } // ! remove @Edition
+            @Rules(name = "a", seatsMax = 1, format = 1) class A extends TypedGame<S> { } // ! remove format = 1
+            class S { int x; }
+            """, Map.of('!', "ERROR"));
     }
 
     private void assertMessages(final String source, final Map<Character, String> kinds) throws IOException

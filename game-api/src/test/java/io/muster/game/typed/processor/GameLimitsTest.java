@@ -65,7 +65,6 @@ class GameLimitsTest
             new Limit(one, each(6, (i) -> "Card c" + i + " = Card.values()[51];"), card, null),
             new Limit("seatsMax = 100", "@Near(9) @Max(2000) Entities<M> all = many(2000, M::new);",
                 "static class M { int x, y, hp = 1, kind; }", null),
-            new Limit(one + ", format = 1", array(19_999 + more), "", "limit is 20000"),
             new Limit(one, array(139_999 + more), "", "limit is 140000"),
             new Limit(one, "@Max(" + (10_000 + more) + ") Entities<M> all = many(10000, M::new);",
                 "static class M {" + each(12, (i) -> "float f" + i + " = 0.3f;") + "}", "more than 140000 slots"),

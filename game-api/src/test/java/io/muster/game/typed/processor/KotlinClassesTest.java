@@ -98,11 +98,10 @@ class KotlinClassesTest
         final String classes = folder.resolve("classes").toString();
         final String classPath = System.getProperty("java.class.path") + File.pathSeparator + classes;
         final Path game = Files.writeString(folder.resolve("Demo.java"), GAME.replace("%s", property));
-        final Path edition =
-            Files.writeString(folder.resolve("package-info.java"), "@io.muster.game.Edition(1) package kotlin;");
+        final Path source = Files.writeString(folder.resolve("package-info.java"), "package kotlin;");
         assertEquals("", compile("-g", "-proc:none", "-cp", classPath, "-d", classes, game.toString()));
         return compile("-processor", RulesCompiler.class.getName(), "-A" + CompiledClasses.OPTION + "=" + classes,
-            "-cp", classPath, "-d", folder.resolve("out").toString(), edition.toString());
+            "-cp", classPath, "-d", folder.resolve("out").toString(), source.toString());
     }
 
     private static String compile(final String... arguments)

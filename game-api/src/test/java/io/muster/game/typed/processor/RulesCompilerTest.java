@@ -37,7 +37,6 @@ class RulesCompilerTest
             %s
         }
         """;
-    private static final int GAME_LINE = 4;
     private static final int FIELD_LINE = 7;
     private static final int MEMBER_LINE = 9;
 
@@ -79,19 +78,6 @@ class RulesCompilerTest
     void shouldReportAMemberOfTheGameAtItsLine(final String member, final String sentence) throws IOException
     {
         assertError(MEMBER_LINE, sentence, compile("", member));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "@Max(2) Map<String, Unit> units;                      | the game has format 2",
-        "final int x = 1;                                      | the game has format 2",
-        "@Max(10000) Entities<Unit> units; int more;           | the game has format 2",
-        "record Hit() implements TypedEvent {}                 | cannot send Demo.World.Hit",
-        "@Owner int seat; @SeenBy(SeenBy.Audience.TEAM) int x; | cannot tell a hidden field from zero",
-        "static class P { int x, y; } @Near(9) @Max(2) Entities<P> all; | spectators see all entities" })
-    void shouldAdviseAtTheLineOfTheGame(final String field, final String sentence) throws IOException
-    {
-        assertError(GAME_LINE, sentence, compile(field, ""));
     }
 
     @Test

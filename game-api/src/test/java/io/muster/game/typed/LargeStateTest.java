@@ -22,14 +22,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-class FormatTwoTest
+class LargeStateTest
 {
     private final TypedRehearsal<Keep.Yard> test = new TypedRehearsal<>(new KeepType(), 1);
     private final Rehearsal rehearsal = test.rehearsal();
     private final Keep game = (Keep)rehearsal.game();
     private final Keep.Yard yard = test.state();
 
-    FormatTwoTest()
+    LargeStateTest()
     {
         rehearsal.join(0, "ann");
         rehearsal.join(1, "bob");

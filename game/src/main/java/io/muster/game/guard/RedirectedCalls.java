@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Redirects calls and method references in a class of a jar with the edition: those of {@link Math} to
+ * Redirects calls and method references in a class of a jar: those of {@link Math} to
  * {@link StrictMath}, and those that create a logger to {@link GameLogger} and {@link JulLogger}.
  */
-final class EditionCalls extends ClassVisitor
+final class RedirectedCalls extends ClassVisitor
 {
     private static final String LOGGER = Type.getInternalName(GameLogger.class);
     private static final String SLF4J_LOGGER = "org/slf4j/Logger";
@@ -28,7 +28,7 @@ final class EditionCalls extends ClassVisitor
 
     private boolean isLoggerFactory;
 
-    EditionCalls(final ClassVisitor next)
+    RedirectedCalls(final ClassVisitor next)
     {
         super(Opcodes.ASM9, next);
     }
