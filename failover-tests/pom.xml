@@ -155,6 +155,13 @@
                     </execution>
                 </executions>
             </plugin>
+            <plugin>
+                <!-- The tests have several versions of one service, which the compiler of games would refuse. -->
+                <artifactId>maven-compiler-plugin</artifactId>
+                <configuration>
+                    <proc>none</proc>
+                </configuration>
+            </plugin>
             <!-- SharedClusterTest runs the tests of the shared cluster in one process, so that one cluster is started. -->
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>

@@ -108,7 +108,7 @@ class MonitorTest
             name, name.split("-")[0], status, JsonNodeFactory.instance.objectNode().put("up", isUp), true);
     }
 
-    private static ClusterReading clusterOf( final ProcessReading... nodes)
+    private static ClusterReading clusterOf(final ProcessReading... nodes)
     {
         final ProcessReading leader = reading(0, 1, 0, "leader").newest();
         return new ClusterReading(0, Stream.concat(Stream.of(leader, node("session-1", true, Map.of()),

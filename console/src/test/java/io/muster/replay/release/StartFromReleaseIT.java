@@ -123,16 +123,21 @@ class StartFromReleaseIT
         {
             try (LocalCluster cluster = new LocalCluster(plan, true))
             {
-                final CompletableFuture<?> start = CompletableFuture.runAsync(cluster::start).exceptionally((ex) -> null);
+                final CompletableFuture<?> start =
+                    CompletableFuture.runAsync(cluster::start).exceptionally((ex) -> null);
                 Await.until(120, sign::toString, () -> Files.exists(sign) || start.isDone());
                 TimeUnit.MILLISECONDS.sleep(sign == partial ? 0 : random.nextInt(4_000));
                 cluster.nodes().forEach(cluster::kill);
+                cluster.keepFiles();
                 start.join();
             }
         }
 
-        startAndCheck(release, (records) -> assertRows(state.get(19), records, "guilds", List.of("id", "name")));
-        release.run("replay", "verify", copy.toString());
+        startAndCheck(release, (records) ->
+        {
+            assertRows(state.get(19), records, "guilds", List.of("id", "name"));
+            release.run("replay", "verify", copy.toString());
+        });
     }
 
     /** A restore logs all users out and ends all instances. */

@@ -32,8 +32,6 @@ public final class ServiceStubs
     final Map<String, List<ServiceMethod>> services;
     final List<Class<?>> notices;
 
-    /** True if a long beyond 2^53 arrives as a text. */
-
     /** The records and enums, each with a name that no other has. */
     final Map<Class<?>, String> names = new LinkedHashMap<>();
 

@@ -3,7 +3,6 @@ package io.muster.operations.find;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.crash.CrashLimits;
 import io.muster.codecs.world.ServiceCalls;
-import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.ProcessKind;

@@ -1,7 +1,6 @@
 package io.muster.failover.fault.version;
 
 import io.muster.failover.fault.game.SampleCopies;
-import io.muster.game.samples.Arena;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;

@@ -80,8 +80,9 @@ public final class RulesCompiler extends AbstractProcessor
                 .filter((method) -> method.getEnclosingElement().getAnnotation(Rules.class) == null)
                 .forEach((method) -> report(new Mistake(method, "@Input is for a method of a class with @Rules")));
             round.getElementsAnnotatedWith(Edition.class).stream()
-                .filter((it) -> it.getAnnotation(Edition.class).value() != 1).forEach((it) -> report(
-                new Mistake(it, "remove @Edition, since all projects have the same rules; see the upgrade notes")));
+                .filter((it) -> it.getAnnotation(Edition.class).value() != 1)
+                .forEach((it) -> report(new Mistake(
+                    it, "remove @Edition, since all projects have the same rules; see the upgrade notes")));
             services.add(round);
             final ProjectSources project = new ProjectSources(processingEnv, round, classesFile().lines());
             for (final TypeElement game : ElementFilter.typesIn(round.getElementsAnnotatedWith(Rules.class)))
