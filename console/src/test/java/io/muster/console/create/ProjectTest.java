@@ -52,6 +52,17 @@ class ProjectTest
     }
 
     @Test
+    void shouldRefuseRulesOfAPageInAJarThatAreNotUtf8()
+    {
+        final Path jar = folder.resolve("game.jar");
+        ZipFiles.write(jar, Map.of("muster/page/_headers", "/*\n  X-Frame-Options: DENY\n".getBytes(UTF_16)));
+        final Project project = Project.of(jar, folder.resolve("build"), true);
+
+        assertEquals("M1300 muster/page/_headers:1: the text is not UTF-8; save the file as UTF-8",
+            assertThrows(CodedException.class, () -> project.build("", project.bundle())).getMessage());
+    }
+
+    @Test
     void shouldBuildTheSameVersionAgainAndNoFileFromOutsideThePage() throws IOException
     {
         final Path root = folder.resolve("my-game");

@@ -126,7 +126,7 @@ public final class ConfigFiles
         catch (final IOException ex)
         {
             throw new IllegalArgumentException(file + (ex instanceof CharacterCodingException ?
-                ": the file is not in UTF-8" : ": the file cannot be read: " + ex), ex);
+                ": the text is not UTF-8; save the file as UTF-8" : ": the file cannot be read: " + ex), ex);
         }
     }
 }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -141,6 +142,13 @@ class ConfigFilesTest
     }
 
     @Test
+    void shouldNameTheRemedyForAnotherEncoding()
+    {
+        assertEquals("config/shop-prices.json: the text is not UTF-8; save the file as UTF-8",
+            assertThrows(IllegalArgumentException.class, () -> check(VALID.getBytes("UTF-16"))).getMessage());
+    }
+
+    @Test
     void shouldShowOnlyThePublicPartAndLetTheClassesBeUnloaded() throws Exception
     {
         final WeakReference<ClassLoader> loader = check(VALID);
@@ -150,11 +158,16 @@ class ConfigFilesTest
         assertNull(loader.get());
     }
 
-    /** Checks the file with classes of their own, as those of a version are. */
     private WeakReference<ClassLoader> check(final String json) throws Exception
     {
+        return check(json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Checks the file with classes of their own, as those of a version are. */
+    private WeakReference<ClassLoader> check(final byte[] json) throws Exception
+    {
         final Path folder = Files.createDirectories(directory.resolve("muster/config"));
-        Files.writeString(folder.resolve("shop-prices.json"), json);
+        Files.write(folder.resolve("shop-prices.json"), json);
         final URL[] path =
             { directory.toUri().toURL(), ConfigFilesTest.class.getProtectionDomain().getCodeSource().getLocation() };
         try (URLClassLoader loader = new URLClassLoader(path, ConfigFilesTest.class.getClassLoader())

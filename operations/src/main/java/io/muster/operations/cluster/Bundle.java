@@ -20,7 +20,6 @@ import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,6 +43,7 @@ public final class Bundle
     public static final String QUEUES = ROOT + "queues/";
     public static final String AREAS = ROOT + "areas/";
 
+    private static final String ENGINES = ROOT + "engine-servers/";
     private static final String JSON = ".json";
     private static final int ENTRIES_MAX = 50_000;
     /** The files of queues and areas have spaces and comments, which the masters do not store. */
@@ -79,10 +79,11 @@ public final class Bundle
             requireSize(zip.size(), Math.max(Files.size(file), zip.stream().mapToLong(ZipEntry::getSize).sum()));
             page = PageIndex.ofAll(file);
             page.files().keySet().forEach((path) -> requireInside(path.replaceFirst("^muster/\\w+/", "")));
-            hasEngineServers = zip.stream().anyMatch((it) -> it.getName().startsWith(ROOT + "engine-servers/"));
+            hasEngineServers = zip.stream().anyMatch((it) -> it.getName().startsWith(ENGINES));
             refusesDoubt = !isStored && (JarMark.isIn(zip) || JarMark.isDueFor(zip));
             final BiConsumer<String, byte[]> reader = isStored ? this::defineStored : this::define;
-            ZipFiles.read(file, (path) -> isIn(QUEUES, path) || isIn(AREAS, path), TEXT_BYTES_MAX).forEach(reader);
+            ZipFiles.read(file, (path) -> isIn(QUEUES, path) || isIn(AREAS, path) || isIn(ENGINES, path),
+                TEXT_BYTES_MAX).forEach(reader);
             // No record reads a larger file.
             ZipFiles.read(file, (path) -> isIn(CONFIG, path) && zip.getEntry(path).getSize() <= Config.BYTES_MAX,
                 VersionFile.BYTES_MAX).forEach(reader);
@@ -157,21 +158,21 @@ public final class Bundle
         final String name = file.substring(file.indexOf('/') + 1, file.length() - JSON.length());
         try
         {
+            final String text = TextFile.decode(file, bytes, ErrorCode.VERSION_INVALID);
             if (path.startsWith(QUEUES))
             {
-                queues.put(name, QueueRegistry.read(new JsonDocument(file, bytes)));
+                queues.put(name, QueueRegistry.read(JsonDocument.of(file, text)));
                 queues.get(name).notes.stream().filter((note) -> note.contains(JsonValue.REPEATED))
                     .forEach((note) -> doubt(note, refusesDoubt));
                 definitions.add(CommandPublisher.messageOf(QueueRegistry.nameOf(name), queues.get(name)));
             }
             else if (path.startsWith(AREAS))
             {
-                areas.put(name, new JsonFile(file, TextFile.decode(file, bytes, ErrorCode.CONFIG_MALFORMED))
-                    .as(AreaFile.class));
+                areas.put(name, new JsonFile(file, text).as(AreaFile.class));
                 definitions.add(AreaChanges.messageOf(
                     name, new ObjectMapper().<ObjectNode>valueToTree(areas.get(name)).removeNulls()));
             }
-            SplitNumbers.check(file, new String(bytes, StandardCharsets.UTF_8)).ifPresent((it) -> doubt(it, false));
+            SplitNumbers.check(file, text).ifPresent((it) -> doubt(it, false));
         }
         catch (final CodedException ex)
         {

@@ -54,6 +54,18 @@ class BundleTest
     }
 
     @ParameterizedTest
+    @CsvSource({ "config/a.json, UTF-16LE", "config/a.json, windows-1252", "engine-servers/a.json, windows-1252" })
+    void shouldRefuseAnotherEncodingInAJarUnlessTheVersionIsStored(final String file, final String encoding)
+        throws IOException
+    {
+        final Path jar = jarOf("muster/" + file, "{\"folder\": \"caf\u00e9\"}".getBytes(encoding));
+
+        assertEquals("M1300 " + file + ":1: the text is not UTF-8; save the file as UTF-8",
+            assertThrows(CodedException.class, () -> new Bundle(jar)).getMessage());
+        assertEquals(1, Bundle.accepted(jar).warnings().size());
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         areas/town.json   | {"game": "duel", "capacity": 4, "seats": 1} | areas/town.json:1: seats: there is no such key
         areas/town.json   | {"game": "duel", "capacity": 201}           | areas/town.json: capacity must be 1 to 200

@@ -12,6 +12,7 @@ import io.muster.operations.cluster.Bundle;
 import io.muster.operations.cluster.PortableJar;
 import org.agrona.CloseHelper;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -101,7 +102,7 @@ public final class BundleWriter implements AutoCloseable
         }
     }
 
-    /** Adds a file in any usual encoding as UTF-8. Returns true if it replaces another one. */
+    /** Adds the text that {@link TextFile} reads from a file. Returns true if it replaces another one. */
     public boolean addText(final String path, final Path file)
     {
         return entries.put(path, new Entry(file.toFile().length(), (out) ->
@@ -138,6 +139,18 @@ public final class BundleWriter implements AutoCloseable
             files.keySet().forEach(Bundle::requireInside);
             entries.put(
                 PageIndex.BUILDS_ENTRY, new Entry(0, hashes.indexOf(PageIndex.BUILDS_ENTRY, files, bytes)::writeTo));
+        }
+    }
+
+    /** Refuses rules of the page that are not UTF-8, also if they come from a jar. Larger rules have no effect. */
+    void checkHeaders() throws IOException
+    {
+        final Entry rules = entries.get(Bundle.PAGE + ProjectFiles.HEADERS);
+        if (rules != null && rules.bytes <= TextFile.SMALL_BYTES_MAX)
+        {
+            final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            rules.content.writeTo(bytes);
+            TextFile.decode(Bundle.PAGE + ProjectFiles.HEADERS, bytes.toByteArray(), ErrorCode.VERSION_INVALID);
         }
     }
 

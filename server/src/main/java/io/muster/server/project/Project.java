@@ -228,6 +228,7 @@ public final class Project
                     buildPage(jar, writer, sessionUrl);
                     writer.addPage(files, new PageHashes(mayRemember ? work.resolve("hashes.txt") : null));
                 }
+                writer.checkHeaders();
                 writer.separatePage();
                 return writer.write(bundle);
             }

@@ -21,10 +21,10 @@ record ProjectFiles(Path root, Consumer<String> warnings)
     /** The folders with JSON files. */
     static final List<String> DATA = List.of("queues", "areas", CONFIG, EngineFile.FOLDER);
     static final String PAGE = "web/public";
+    static final String HEADERS = "_headers";
     static final String STRAY = "it is hidden, a backup or a file of the system";
 
     /** The only file of a page that Muster reads itself, so it must be UTF-8. */
-    private static final String HEADERS = "_headers";
     private static final Map<String, String> MEANT = Map.of(
         "queues?(\\.json)?", "queues/", "areas?(\\.json)?", "areas/",
         "configs?(\\.json)?", "config/", "muster\\.(conf.*|json|properties)", Project.SETTINGS, "public", PAGE,
