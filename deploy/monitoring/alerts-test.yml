@@ -294,11 +294,8 @@ tests:
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
   - interval: 1m
     input_series:
-      - {series: 'muster_feature_level{cluster="good"}', values: 5x60}
-      - {series: 'muster_feature_level{cluster="bad"}', values: 5x60}
-      - {series: 'muster_feature_level{cluster="not-finalized"}', values: 4x60}
-      - {series: 'up{cluster="not-finalized",job="muster",kind="world",node="world-1"}', values: 1x60}
-      - {series: 'muster_world_slots{cluster="not-finalized",node="world-1"}', values: 0x60}
+      - {series: 'muster_feature_level{cluster="good"}', values: 8x60}
+      - {series: 'muster_feature_level{cluster="bad"}', values: 8x60}
       - {series: 'up{cluster="good",job="muster",kind="world",node="world-1"}', values: 1x60}
       - {series: 'muster_world_slots{cluster="good",node="world-1"}', values: 4096x60}
       - {series: 'up{cluster="good",job="muster",kind="world",node="world-2"}', values: 1x60}
@@ -313,12 +310,9 @@ tests:
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
   - interval: 1m
     input_series:
-      - {series: 'muster_feature_level{cluster="good"}', values: 5x60}
-      - {series: 'muster_feature_level{cluster="bad"}', values: 5x60}
-      - {series: 'muster_feature_level{cluster="not-finalized"}', values: 4x60}
-      - {series: 'up{cluster="not-finalized",job="muster",kind="world",node="world-1"}', values: 1x60}
-      - {series: 'muster_world_slots{cluster="not-finalized",node="world-1"}', values: 0x60}
-      - {series: 'muster_feature_level{cluster="without-world-nodes"}', values: 5x60}
+      - {series: 'muster_feature_level{cluster="good"}', values: 8x60}
+      - {series: 'muster_feature_level{cluster="bad"}', values: 8x60}
+      - {series: 'muster_feature_level{cluster="without-world-nodes"}', values: 8x60}
       - {series: 'up{cluster="good",job="muster",kind="world",node="world-1"}', values: 1x60}
       - {series: 'muster_world_slots{cluster="good",node="world-1"}', values: 4096x60}
       - {series: 'up{cluster="good",job="muster",kind="world",node="world-2"}', values: 0x60}

@@ -266,7 +266,7 @@ groups:
         expr: >-
           ((up{job="muster",kind="world"} or muster_ready{kind="world"})
           unless on (cluster, node) (muster_world_slots > 0 or muster_draining == 1))
-          and on (cluster) max by (cluster) (muster_feature_level) >= 5
+          and on (cluster) muster_feature_level
         for: 2m
         labels: {severity: ticket}
         annotations:
@@ -276,7 +276,7 @@ groups:
         expr: >-
           (count by (cluster) (up{job="muster",kind="world"} or muster_ready{kind="world"})
           unless sum by (cluster) (muster_world_slots) > 0)
-          and on (cluster) max by (cluster) (muster_feature_level) >= 5
+          and on (cluster) muster_feature_level
           unless on (cluster) ALERTS{alertname="MusterNoLeader"}
         for: 30s
         labels: {severity: page}

@@ -76,7 +76,7 @@ final class PlainLanguage
         return errors;
     }
 
-    /** A simple name has one meaning within a module, tests included. A deprecated type keeps its released name. */
+    /** A simple name has one meaning within a module, tests included. */
     List<String> ambiguousTypeNames()
     {
         final List<String> errors = new ArrayList<>();
@@ -84,7 +84,6 @@ final class PlainLanguage
         {
             final Map<String, String> places = new HashMap<>();
             Stream.concat(tree.mainSources(module).stream(), tree.testSources(module).stream())
-                .filter((file) -> !SourceTree.text(file).contains("\n@Deprecated"))
                 .forEach((file) -> typeNames(file).filter((name) -> !GAME_TYPE.equals(name)).forEach((name) ->
                 {
                     final String other = places.put(name, tree.name(file));

@@ -25,8 +25,6 @@ public enum Capability
     KEPT_PLACES(6),
     /** The refusal of a change that was made from an outdated definition of an area. */
     CHECKED_AREA_CHANGES(6),
-    /** Transfers that wait for a player that is away. */
-    AWAITED_TRANSFERS(6),
     /** No takeover during a long step, and a takeover of the instances in which seats are offered. */
     GUARDED_TAKEOVERS(6),
     /** Saved and durable games, and their counts in the results of operations. */
@@ -38,26 +36,16 @@ public enum Capability
     /** Tradable assets, escrow, reports of changed balances, and any asset as a reward. */
     ASSETS(6),
 
-    /** Versions with an edition, and the history of the shapes of documents and timers in the store. */
-    RELEASE_SHAPES(7),
     /** A requested change of the leader continues after an election that the wrong replica has won. */
     REPEATED_HANDOVERS(7),
-    /** Collections that a seat loads without holding them, reports of their changes, and conditions in writes. */
-    READ_ONLY_COLLECTIONS(7),
     /** Groups that travel all or none, tickets and rooms from an area, and parties that meet in one layer. */
     GROUP_TRAVEL(7),
     /** Games that keep the seats of disconnected players for a time of their own. */
     GAME_GRACE_TIMES(7),
     /** A deployed game with the name of a sample stays an own game when a node declares its samples. */
     NAMES_OF_SAMPLES(7),
-    /** Pages whose files lie outside the bundle of their version, once for each content. */
-    LARGE_PAGES(7),
     /** Instances that start in the region of their players, and regions that keep their users while cut off. */
     REGIONS(7),
-
-    /** Shared owners, documents in escrow, visits of all accounts, requests by HTTP, and purchases. */
-    SHARED_OWNERS(7),
-
     /** Games whose instances are processes of an engine. */
     ENGINE_SERVERS(7),
 

@@ -176,8 +176,8 @@ public interface Game
      * The call follows the change, so a balance that a game keeps is always a moment old. To pass an asset on, spend
      * it first, and grant it when that spend is stored.
      * <p>
-     * Under {@code master.strict}, a player can move nothing out of its account while it has a seat in a game that
-     * uses the store and does not override this method.
+     * A player can move nothing out of its account while it has a seat in a game that uses the store and does not
+     * override this method.
      */
     default void balanceChanged(final int seat, final BalanceChange change)
     {

@@ -147,8 +147,8 @@ public interface GameType
     }
 
     /**
-     * Returns the currencies and items that players may pass to each other through a guild under
-     * {@code master.strict}. They stay tradable in the whole cluster until an operator decides otherwise.
+     * Returns the currencies and items that players may pass to each other through a guild. They stay tradable
+     * in the whole cluster until an operator decides otherwise.
      */
     default List<String> tradableAssets()
     {

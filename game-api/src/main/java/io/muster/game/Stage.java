@@ -401,13 +401,6 @@ public interface Stage
         return write(player, player.account().saving(Saved.MAIN, value));
     }
 
-    /** Makes a {@link #trade} in which the second player gives nothing. */
-    default long transfer(
-        final Player from, final Player to, final String asset, final long amount, final String reason)
-    {
-        return trade(from, Map.of(asset, amount), to, Map.of(), reason);
-    }
-
     /**
      * Exchanges assets between two accounts: both sides or neither, also if a node fails in between. The outcome of
      * this {@link #write} says if the first player's assets have gone into escrow. {@link Game#balanceChanged} then

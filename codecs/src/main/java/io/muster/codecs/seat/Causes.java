@@ -6,9 +6,6 @@ import io.muster.codecs.SeatReason;
 /** Maps the reason for the end of a seat to a refusal. */
 public final class Causes
 {
-    /** The first version of the schema in which each cause has its own code. */
-    public static final int SINCE_VERSION = 5;
-
     private Causes()
     {
     }

@@ -1,6 +1,9 @@
 package io.muster.game.old;
 
+import io.muster.game.Player;
 import io.muster.game.Stage;
+
+import java.util.Map;
 
 /**
  * The number of the rules under which an instance began, which its stage has. Journals and seeds carry the number, and
@@ -18,10 +21,11 @@ public interface InstanceRules
     int rules();
 
     /** Returns the interface that has a method which a stored version calls. Names have the form of class files. */
-    static String ownerOf(final String owner, final String method)
+    static String ownerOf(final String owner, final String method, final String descriptor)
     {
-        return owner.equals("io/muster/game/Stage") && method.matches("featureLevel|exactFeatureLevel") ?
-            "io/muster/game/old/InstanceRules" : owner;
+        final boolean hasMoved = owner.equals("io/muster/game/Stage") &&
+            (method.matches("featureLevel|exactFeatureLevel") || method.equals("transfer") && descriptor.endsWith("J"));
+        return hasMoved ? "io/muster/game/old/InstanceRules" : owner;
     }
 
     /** For a stored version, which calls this method on its {@link Stage}. */
@@ -34,6 +38,13 @@ public interface InstanceRules
     default int exactFeatureLevel()
     {
         return Math.min(7, rules());
+    }
+
+    /** Likewise. */
+    default long transfer(
+        final Player from, final Player to, final String asset, final long amount, final String reason)
+    {
+        return ((Stage)this).trade(from, Map.of(asset, amount), to, Map.of(), reason);
     }
 
     /** Returns the number for the journal of an instance. */

@@ -114,7 +114,7 @@ final class CallGuards extends MethodVisitor
         }
         final String called = owner + "." + name + type;
         before(called, type);
-        super.visitMethodInsn(opcode, InstanceRules.ownerOf(owner, name), name, type, isInterface);
+        super.visitMethodInsn(opcode, InstanceRules.ownerOf(owner, name, type), name, type, isInterface);
         if (mayGrow && type.endsWith("Stream;") && SOURCE.matcher(called).matches())
         {
             call("checked", Type.getMethodDescriptor(Type.getReturnType(type), Type.getReturnType(type)));

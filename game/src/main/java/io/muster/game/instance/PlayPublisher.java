@@ -270,8 +270,7 @@ public final class PlayPublisher
         final long instanceId, final Seat seat, final DirectBuffer payload, final int offset, final int length)
     {
         awaitRoom();
-        final DeliveriesEncoder delivery =
-            isInTick && seat.supportsTickOutputs ? tickPackets.add(instanceId, seat, payload, offset, length) : null;
+        final DeliveriesEncoder delivery = isInTick ? tickPackets.add(instanceId, seat, payload, offset, length) : null;
         return delivery == null ? null :
             delivery.userId(seat.userId).eventSeq(seat.attachedEventSeq).ackedInputSeq(seat.appliedInputSeq);
     }

@@ -2,7 +2,6 @@ package io.muster.game.instance;
 
 import io.muster.codecs.AttachSeatDecoder;
 import io.muster.codecs.SeatInputDecoder;
-import io.muster.codecs.seat.Causes;
 import io.muster.game.output.BufferBudget;
 import io.muster.game.output.BufferPool;
 import io.muster.game.output.CurrentStates;
@@ -24,10 +23,6 @@ final class Seat
 
     /** Limit for the states of one flush. More states become a {@link #round}. */
     private static final int STATES_BYTES_MAX = 128 * 1024;
-
-    private static final int STATES_SINCE_VERSION = AttachSeatDecoder.playerVersionSinceVersion();
-    private static final int RESTARTS_SINCE_VERSION = Causes.SINCE_VERSION;
-    private static final int TICK_OUTPUTS_SINCE_VERSION = 5;
 
     /** Shorter than the second after which a client without progress repeats its inputs. */
     private static final long REPEAT_REPLY_NS = TimeUnit.MILLISECONDS.toNanos(900);
@@ -66,12 +61,6 @@ final class Seat
     /** Earliest time of the next reply to an input that is out of order. */
     long nextReplyNs;
     long takenNs;
-
-    /** False for a session node with an earlier schema version, which needs a packet for each output. */
-    boolean supportsTickOutputs;
-
-    /** False for a player with an earlier schema version, which receives states as outputs. */
-    boolean supportsStates;
 
     private long repeatRepliedNs;
     private final OutputLimits limits;
@@ -141,7 +130,7 @@ final class Seat
      */
     void attach(final AttachSeatDecoder packet, final long nowNs)
     {
-        if (isNewAttachment(packet) && packet.playerVersion() >= RESTARTS_SINCE_VERSION)
+        if (isNewAttachment(packet))
         {
             currentStates.copyTo(states, isSpectator);
         }
@@ -149,8 +138,6 @@ final class Seat
         nodeId = packet.nodeId();
         attachment = packet.attachment();
         attachedEventSeq = Math.max(attachedEventSeq, packet.eventSeq());
-        supportsStates = packet.playerVersion() >= STATES_SINCE_VERSION;
-        supportsTickOutputs = packet.actingVersion() >= TICK_OUTPUTS_SINCE_VERSION;
         rewind(nowNs);
     }
 
@@ -276,12 +263,8 @@ final class Seat
     {
         if (isAttached() && !isFullyAcked())
         {
-            if (!supportsStates)
-            {
-                convertStatesToOutputs();
-            }
             final int room = flushOutputs(instanceId, nowNs, host, isAll ? Integer.MAX_VALUE : FLUSH_BYTES_MAX);
-            if (supportsStates && (isAll || room > 0 && window.isOpen(nowNs, host.limits().resendNs())))
+            if (isAll || room > 0 && window.isOpen(nowNs, host.limits().resendNs()))
             {
                 flushStates(instanceId, nowNs, host, isAll ? Integer.MAX_VALUE : STATES_BYTES_MAX);
             }
@@ -357,19 +340,6 @@ final class Seat
     int inputsQueued()
     {
         return (int)(queuedInputSeq - appliedInputSeq);
-    }
-
-    /**
-     * Converts states while the unacknowledged outputs are below a limit, so that states alone never cost the player
-     * its seat. The others wait, and newer values replace them.
-     */
-    private void convertStatesToOutputs()
-    {
-        while (outputs.bytes() < FLUSH_BYTES_MAX && states.hasUnsent() && outputs.append(
-            states.unsentTick(), states.unsentBuffer(), states.unsentOffset(), states.unsentLength()))
-        {
-            states.ack(states.unsentSeq());
-        }
     }
 
     /** Returns the number of bytes that may still be sent in this flush. */

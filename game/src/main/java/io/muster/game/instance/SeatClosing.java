@@ -20,7 +20,7 @@ import static io.muster.codecs.SeatReason.TRANSFERRED;
  *   the game decides:   releaseSeat or end ─> last outputs ─> acknowledgement ─> SeatReleased
  * </pre>
  * Meanwhile the game sees the seat as free, and the master as taken, so nobody else is offered the seat. Every wait has
- * a limit. Below feature level 5 a released seat is reported at once, and all seats of an ended game end together.
+ * a limit.
  */
 final class SeatClosing
 {

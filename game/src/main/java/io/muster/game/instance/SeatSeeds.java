@@ -48,8 +48,7 @@ public final class SeatSeeds
             .inputSeq(seat.appliedInputSeq).ackedOutputSeq(seat.outputs.ackedSeq())
             .ackedStateSeq(seat.states.ackedSeq()).lastStateSeq(seat.states.lastSeq())
             .broadcastKeys(seat.currentStates.broadcastKeys())
-            .supportsStates(seat.supportsStates ? BooleanType.TRUE : BooleanType.FALSE)
-            .supportsTickOutputs(seat.supportsTickOutputs ? BooleanType.TRUE : BooleanType.FALSE)
+            .supportsStates(BooleanType.TRUE).supportsTickOutputs(BooleanType.TRUE)
             .leaveReason(end.leaveReason == null ? SeatReason.NULL_VAL : end.leaveReason)
             .endReason(end.reason == null ? SeatReason.NULL_VAL : end.reason)
             .lastInputSeq(end.reason == null ? end.lastInputSeq : seat.queuedInputSeq)
@@ -81,8 +80,6 @@ public final class SeatSeeds
         seat.attachedEventSeq = message.attachedEventSeq();
         seat.queuedInputSeq = message.inputSeq();
         seat.appliedInputSeq = message.inputSeq();
-        seat.supportsStates = message.supportsStates() == BooleanType.TRUE;
-        seat.supportsTickOutputs = message.supportsTickOutputs() == BooleanType.TRUE;
         seat.outputs.restore(message.ackedOutputSeq());
         seat.states.restore(message.ackedStateSeq(), message.lastStateSeq());
         seat.currentStates.restore(message.broadcastKeys());

@@ -304,7 +304,7 @@ final class Seats
     {
         for (int i = 0; i < places; i++)
         {
-            if (seats[i].isAttached() && seats[i].supportsTickOutputs)
+            if (seats[i].isAttached())
             {
                 host.players().seatWaitsForStore(instanceId, seats[i], isPaused);
             }

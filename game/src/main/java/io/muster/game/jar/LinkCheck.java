@@ -118,9 +118,10 @@ final class LinkCheck
     /** True also for a member that a class of the game inherited from another version of the API. */
     private boolean isMissing(final Reference reference)
     {
-        return hierarchy(InstanceRules.ownerOf(reference.owner(), reference.member().name()))
+        final Member member = reference.member();
+        return hierarchy(InstanceRules.ownerOf(reference.owner(), member.name(), member.descriptor()))
             .map((types) -> types.stream().anyMatch((type) -> isApi(type.name())) &&
-                types.stream().noneMatch((type) -> provides(type, reference.member())))
+                types.stream().noneMatch((type) -> provides(type, member)))
             .orElseGet(() -> isApi(reference.owner()));
     }
 

@@ -70,12 +70,42 @@ class OldJarsTest
     @Test
     void shouldRunAStoredVersionThatAsksItsStageForTheFeatureLevel() throws IOException
     {
-        final Path jar = ToyJar.build(folder, SOURCE);
+        assertEquals("6 7", rehearseStored(SOURCE).game().toString());
+    }
+
+    @Test
+    void shouldRunAStoredVersionThatTransfersAnAsset() throws IOException
+    {
+        final Rehearsal rehearsal = rehearseStored(SOURCE
+            .replace("int featureLevel();", "int featureLevel(); long transfer(Player a, Player b, String c, long d, " +
+            "String e);")
+            .replace("String levels;", "String levels; Stage stage;")
+            .replace("init(Stage stage) {", "init(Stage stage) { this.stage = stage;")
+            .replace("tick(long tick) { }", """
+                tick(long tick) { if (tick != 1) return;
+                    stage.grant(stage.player(0), "gems", 5, "loot");
+                    ((FormerStage)stage).transfer(stage.player(0), stage.player(1), "gems", 2, "gift"); }""")
+            .replace("seatsMax() { return 1; }", """
+                seatsMax() { return 2; }
+                public boolean usesStore() { return true; }
+                public java.util.List<String> tradableAssets() { return java.util.List.of("gems"); }"""));
+
+        rehearsal.join(0, "ada", 1);
+        rehearsal.join(1, "bob", 2);
+        rehearsal.ticks(10);
+
+        assertEquals(3, rehearsal.store().account(1).balance("gems"));
+        assertEquals(2, rehearsal.store().account(2).balance("gems"));
+    }
+
+    private Rehearsal rehearseStored(final String source) throws IOException
+    {
+        final Path jar = ToyJar.build(folder, source);
         final Map<String, byte[]> files = ZipFiles.read(jar, (path) -> !path.contains("FormerStage"), 1 << 20);
         files.compute("author/Toy.class", (path, bytes) -> new String(bytes, ISO_8859_1)
             .replace("\26author/Toy$FormerStage", "\24io/muster/game/Stage").getBytes(ISO_8859_1));
         ZipFiles.write(jar, files);
 
-        assertEquals("6 7", new Rehearsal(GameJar.load(jar, "the version").get(0), 1).game().toString());
+        return new Rehearsal(GameJar.load(jar, "the version").get(0), 1);
     }
 }

@@ -56,16 +56,14 @@ class ClientRestartTest
     }
 
     @Test
-    void shouldNotRepeatStatesForARepeatedAttachmentOrAnEarlierClient()
+    void shouldNotRepeatStatesForARepeatedAttachment()
     {
         play(ANN, "S1a");
         fixture.ackState(GAME, ANN, 1);
         fixture.attach(1, GAME, ANN, 1, 0);
-        fixture.messages.playerVersion = 4;
-        fixture.attach(1, GAME, ANN, 2, 0);
         fixture.work();
 
-        assertPackets("1 attached 1 outputs 0 states 1", "1 attached 1 outputs 0 states 1");
+        assertPackets("1 attached 1 outputs 0 states 1");
     }
 
     @Test

@@ -72,27 +72,6 @@ class StatesTest
     }
 
     @Test
-    void shouldSendStatesAsOutputsToPlayersOfEarlierVersionsWithoutRemovingThem()
-    {
-        fixture.messages.playerVersion = 1;
-        fixture.attach(NODE, GAME, ANN, 1, 0);
-        fixture.advance(100);
-        assertEquals(
-            List.of("3 attached 0", "3 output 1/0 600 bytes", "3 output 2/0 600 bytes", "3 output 3/0 600 bytes"),
-            fixture.packets());
-
-        fixture.advance(GRACE_MS);
-        assertEquals(List.of(), fixture.commands(), "the player keeps its seat");
-        final long lastSeq = fixture.packets().stream()
-            .mapToLong((packet) -> Long.parseLong(packet.split("[ /]")[2])).max().orElseThrow();
-        assertTrue(lastSeq < 40, "outputs are limited by acknowledgements: " + lastSeq);
-
-        fixture.ack(GAME, ANN, lastSeq);
-        fixture.advance(34);
-        assertTrue(fixture.packets().size() <= 3, "the newest state, and no old ones");
-    }
-
-    @Test
     void shouldAcceptLongInputsIfTheGameTypeAllowsThem()
     {
         fixture.attach(NODE, GAME, ANN, 1, 0);

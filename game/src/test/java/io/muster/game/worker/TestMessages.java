@@ -31,9 +31,6 @@ public final class TestMessages
 {
     public final UnsafeBuffer buffer = new UnsafeBuffer(new byte[8192]);
 
-    /** The schema version in later calls of {@link #attachSeat}. */
-    public int playerVersion = MessageHeaderEncoder.SCHEMA_VERSION;
-
     /** The last mailbox message of the player in later offers and packets. */
     public long eventSeq;
 
@@ -174,7 +171,7 @@ public final class TestMessages
             .outputSeq(outputSeq)
             .nodeId(nodeId)
             .attachment(attachment)
-            .playerVersion((short)playerVersion)
+            .playerVersion((short)MessageHeaderEncoder.SCHEMA_VERSION)
             .eventSeq(eventSeq)
             .encodedLength());
     }

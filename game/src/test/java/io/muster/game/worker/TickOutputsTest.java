@@ -1,7 +1,6 @@
 package io.muster.game.worker;
 
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.TickOutputsDecoder;
 import io.muster.codecs.TickOutputsDecoder.DeliveriesDecoder;
 import org.agrona.DirectBuffer;
@@ -45,22 +44,6 @@ class TickOutputsTest
         fixture.advance(100);
 
         assertEquals(List.of("1: 5 of b-onee-ownB0-state", "2: 4 of b-oneB0-state"), wholePackets());
-    }
-
-    @Test
-    void shouldSendSingleOutputsToASessionNodeOfTheLastRelease()
-    {
-        for (int userId = 2; userId <= 4; userId += 2)
-        {
-            final int length = fixture.messages.attachSeat(3, GAME, userId, 2, 0);
-            new MessageHeaderEncoder().wrap(fixture.messages.buffer, 0).version(4);
-            fixture.packet(3, length);
-        }
-        fixture.input(GAME, 1, 1, "b!");
-        fixture.advance(100);
-
-        assertEquals(List.of("3: attached 0", "3: attached 0", "3: output 1/0 b!", "3: output 1/0 b!"),
-            wholePackets().stream().filter((packet) -> packet.startsWith("3")).toList());
     }
 
     @Test

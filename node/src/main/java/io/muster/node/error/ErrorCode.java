@@ -171,9 +171,6 @@ public enum ErrorCode
         "set game.spoolDir to a writable directory that survives a restart, or free space on its disk"),
     OWNER_PARKED(564, ErrorCode.SYSTEM, "the writes of an account wait for an operator",
         "./muster store parked shows the first write; remove the cause and retry the write, or skip it"),
-    OTHER_MASTER_TOO_OLD(711, ErrorCode.SYSTEM,
-        "another master runs release 0.1, which cannot work together with later versions",
-        "stop all processes of the cluster, then start them all with the new version and the same directories"),
     BUG(199, ErrorCode.DEFECT, "an unexpected error occurred in a node; this is a bug of Muster",
         "please report it with the stack trace"),
 

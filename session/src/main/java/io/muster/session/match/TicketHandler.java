@@ -43,7 +43,7 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Handles the life of tickets. A user has at most one. It ends only in the log, by a seat or by EndTicket, so its
- * player gets exactly one outcome. A seat in an area whose game has an edition ends no ticket.
+ * player gets exactly one outcome. A seat with {@code keepsTicket}, as in an area, ends no ticket.
  */
 public final class TicketHandler implements Feature
 {
