@@ -1402,7 +1402,7 @@ export interface TypedGame<S, I, E> {
 	readonly name: string;
 	readonly ticksPerSecond: number;
 	readonly shape: string;
-	/** Generated types of format 2 have it, so that they do not compile with an SDK that cannot read them. */
+	/** Generated types have it, so that they do not compile with an SDK that cannot read them. */
 	readonly format?: 2;
 	/** Never set; only the compiler uses it. */
 	readonly types?: {
@@ -1491,8 +1491,8 @@ export declare class Room<S = undefined, I = object, E = object> extends Emitter
 	 */
 	send<K extends keyof I & string>(name: K, values: I[K]): boolean;
 	/**
-	 * Follows some entities, beginning with those that exist. In format 2, another entity with the same id is a
-	 * removal and an addition. Returns the function that stops following.
+	 * Follows some entities, beginning with those that exist. Another entity with the same id is a removal
+	 * and an addition. Returns the function that stops following.
 	 */
 	watch<T>(select: (state: S) => ReadonlyMap<number, T>, listener: EntityListener<T>): () => void;
 	/**

@@ -19,7 +19,7 @@ export interface TypedGame<S, I, E> {
     readonly ticksPerSecond: number;
     readonly shape: string;
 
-    /** Generated types of format 2 have it, so that they do not compile with an SDK that cannot read them. */
+    /** Generated types have it, so that they do not compile with an SDK that cannot read them. */
     readonly format?: 2;
 
     /** Never set; only the compiler uses it. */
@@ -187,8 +187,8 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
     }
 
     /**
-     * Follows some entities, beginning with those that exist. In format 2, another entity with the same id is a
-     * removal and an addition. Returns the function that stops following.
+     * Follows some entities, beginning with those that exist. Another entity with the same id is a removal
+     * and an addition. Returns the function that stops following.
      */
     watch<T>(select: (state: S) => ReadonlyMap<number, T>, listener: EntityListener<T>): () => void {
         let known: ReadonlyMap<number, T> = new Map();

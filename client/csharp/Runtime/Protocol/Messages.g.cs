@@ -5803,7 +5803,7 @@ namespace Muster.Protocol
             RefusalCode.CredentialsTooMany => "The account has reached its limit of credentials",
             RefusalCode.CredentialRequired => "This change needs a credential that was shown just now; confirm one and try again",
             RefusalCode.CredentialUnknown => "The account has no such credential",
-            RefusalCode.RenameUnavailable => "Accounts can be renamed once the upgrade of the cluster is finalized",
+            RefusalCode.RenameUnavailable => "Accounts cannot be renamed at present",
             RefusalCode.AccountsTooMany => "Too many accounts were created from this network; wait before the next one",
             RefusalCode.PasswordNone => "The account has no password",
             RefusalCode.CallsTooMany => "Too many calls of this player have no reply yet; wait for one",

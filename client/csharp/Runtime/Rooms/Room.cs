@@ -112,8 +112,8 @@ namespace Muster
         }
 
         /// <summary>
-        /// Follows some entities, beginning with those that exist. Each action gets the id and the entity. In
-        /// format 2, another entity with the same id is a removal and an addition.
+        /// Follows some entities, beginning with those that exist. Each action gets the id and the entity.
+        /// Another entity with the same id is a removal and an addition.
         /// </summary>
         /// <returns>The action that stops following.</returns>
         public Action Watch<T>(Func<TState, IReadOnlyDictionary<int, T>> select,

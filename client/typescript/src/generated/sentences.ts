@@ -148,7 +148,7 @@ export const SENTENCES: Partial<Record<Code, string>> = {
     CREDENTIALS_TOO_MANY: "The account has reached its limit of credentials",
     CREDENTIAL_REQUIRED: "This change needs a credential that was shown just now; confirm one and try again",
     CREDENTIAL_UNKNOWN: "The account has no such credential",
-    RENAME_UNAVAILABLE: "Accounts can be renamed once the upgrade of the cluster is finalized",
+    RENAME_UNAVAILABLE: "Accounts cannot be renamed at present",
     ACCOUNTS_TOO_MANY: "Too many accounts were created from this network; wait before the next one",
     PASSWORD_NONE: "The account has no password",
     CALLS_TOO_MANY: "Too many calls of this player have no reply yet; wait for one",

@@ -364,7 +364,7 @@
             <validValue name="STRING_NUMBER_MAP" description="Texts with a number each">4</validValue>
             <validValue name="LATENCIES" description="Regions with milliseconds; the name is empty">5</validValue>
             <validValue name="BLOCKED_PLAYERS" description="Ids of users, as decimal texts, that the player must not meet; the name is empty. A text may be packed as in PACKED_STRING_LIST">6</validValue>
-            <validValue name="PACKED_STRING_LIST" description="From version 5 on: a STRING_LIST in which a text may be several UUIDs. Such a text is the byte 0xF8, plus 1 for upper case, plus 2 for no dashes, and then 16 bytes for each UUID">7</validValue>
+            <validValue name="PACKED_STRING_LIST" description="A STRING_LIST in which a text may be several UUIDs. Such a text is the byte 0xF8, plus 1 for upper case, plus 2 for no dashes, and then 16 bytes for each UUID">7</validValue>
         </enum>
         <enum name="TicketState" encodingType="uint8" description="The state of a ticket">
             <validValue name="SENT" description="No match node has it yet">1</validValue>
@@ -828,7 +828,7 @@
             <validValue name="CREDENTIALS_TOO_MANY" description="The account has reached its limit of credentials">176<?client class="final"?></validValue>
             <validValue name="CREDENTIAL_REQUIRED" description="This change needs a credential that was shown just now; confirm one and try again">405<?client class="final"?></validValue>
             <validValue name="CREDENTIAL_UNKNOWN" description="The account has no such credential">406<?client class="final"?></validValue>
-            <validValue name="RENAME_UNAVAILABLE" description="Accounts can be renamed once the upgrade of the cluster is finalized">407<?client class="final"?></validValue>
+            <validValue name="RENAME_UNAVAILABLE" description="Accounts cannot be renamed at present">407<?client class="final"?></validValue>
             <validValue name="ACCOUNTS_TOO_MANY" description="Too many accounts were created from this network; wait before the next one">177<?client class="final"?></validValue>
             <validValue name="PASSWORD_NONE" description="The account has no password">178<?client class="final"?></validValue>
             <validValue name="CALLS_TOO_MANY" description="Too many calls of this player have no reply yet; wait for one">185<?client class="final" marks="outage"?></validValue>
@@ -1156,7 +1156,7 @@
         <field name="seat" id="5" type="uint8"/>
         <field name="seatsMax" id="6" type="uint8"/>
         <field name="code" id="7" type="Keyword" sinceVersion="5" description="The code of the room, or 0"/>
-        <field name="keepsTicket" id="100" type="BooleanType" sinceVersion="7" description="TRUE for a seat in an area whose game has an edition. Such a seat ends no ticket, and the player may ask for a ticket or a room"/>
+        <field name="keepsTicket" id="100" type="BooleanType" sinceVersion="7" description="TRUE for a seat in an area. Such a seat ends no ticket, and the player may ask for a ticket or a room"/>
     </sbe:message>
     <sbe:message name="SeatClosed" id="19" semanticType="master,session>player" description="The user has lost or given up its seat">
         <field name="requestSeq" id="1" type="int64" description="The Leave to which this is the reply, or 0"/>
@@ -1347,7 +1347,7 @@
     <sbe:message name="InstanceStarted" id="60" semanticType="game>master" description="The instance is running">
         <field name="instanceId" id="1" type="int64"/>
         <field name="wantsStandby" id="2" type="BooleanType" sinceVersion="5" description="TRUE if the game asks for a standby"/>
-        <field name="edition" id="100" type="uint8" sinceVersion="7" description="The edition of the game, or 0"/>
+        <field name="edition" id="100" type="uint8" sinceVersion="7" description="1 for a game with the rules of today, 0 for an old stored version"/>
         <field name="graceSeconds" id="101" type="uint16" sinceVersion="7" description="The time for which a disconnected player keeps its seat, up to 3,600; 0 for master.grace"/>
         <field name="allowsFarStandby" id="102" type="BooleanType" sinceVersion="7" description="TRUE if the standby may be in another region"/>
     </sbe:message>
@@ -1593,7 +1593,7 @@
         <field name="outputSeq" id="3" type="int64" description="The last output that the player has received"/>
         <field name="nodeId" id="4" type="int32" description="The session node"/>
         <field name="attachment" id="5" type="int32" description="Ignored if the game node has seen a higher one"/>
-        <field name="playerVersion" id="6" type="int16" sinceVersion="2" description="Schema version of the player's client; before version 2 states are sent to it as outputs"/>
+        <field name="playerVersion" id="6" type="int16" sinceVersion="2" description="Schema version of the player's client. Only nodes of release 0.5 read it"/>
         <field name="eventSeq" id="7" type="int64" sinceVersion="2" description="The last mailbox message of the user, as the session node knows it"/>
     </sbe:message>
     <sbe:message name="DetachSeat" id="101" semanticType="session>game" description="The player's connection is closed; the game node buffers its outputs">
@@ -3807,7 +3807,7 @@
         <field name="phase" id="13" type="uint8" description="0 while the game is played, 1 after EndInstance, 2 after InstanceOver"/>
         <field name="endReason" id="14" type="SeatReason" description="From the later of these two messages, or 0"/>
         <field name="isPrivate" id="15" type="BooleanType" sinceVersion="7" description="As in StartInstance"/>
-        <field name="travel" id="16" type="uint8" sinceVersion="7" description="1 if the running game has an edition, 2 if the instance is also a layer; otherwise 0"/>
+        <field name="travel" id="16" type="uint8" sinceVersion="7" description="1 if players may travel from the running game, as always from feature level 8 on; 2 if the instance is also a layer; otherwise 0"/>
     </sbe:message>
     <sbe:message name="KickRecord" id="451" semanticType="master>master" sinceVersion="5" description="A user that an operator has kicked lately">
         <field name="recordId" id="1" type="int64"/>
@@ -4673,8 +4673,8 @@
         <field name="nodeId" id="15" type="int32"/>
         <field name="attachment" id="16" type="int32"/>
         <field name="place" id="17" type="uint16"/>
-        <field name="supportsStates" id="18" type="BooleanType"/>
-        <field name="supportsTickOutputs" id="19" type="BooleanType"/>
+        <field name="supportsStates" id="18" type="BooleanType" description="Always TRUE. Only nodes of release 0.5 read it"/>
+        <field name="supportsTickOutputs" id="19" type="BooleanType" description="Likewise"/>
         <field name="leaveReason" id="20" type="SeatReason" description="Set only while the player waits to leave"/>
         <field name="endReason" id="21" type="SeatReason" description="Set only after the game has lost the player"/>
         <field name="transferId" id="23" type="int64" description="From HandOver, if endReason is TRANSFERRED"/>
@@ -5031,7 +5031,7 @@
         <field name="startTimeoutMs" id="3" type="int32"/>
         <field name="seatsMin" id="4" type="uint8"/>
         <field name="seatsMax" id="5" type="uint8"/>
-        <field name="edition" id="100" type="uint8" sinceVersion="7" description="The edition of the game, or 0; plus 128 for an engine server"/>
+        <field name="edition" id="100" type="uint8" sinceVersion="7" description="1 for a game with the rules of today, 0 for an old stored version; plus 128 for an engine server"/>
     </sbe:message>
     <sbe:message name="VersionLoaded" id="975" semanticType="game>master" sinceVersion="6" description="The node can run a version, or has failed to load it. A later message replaces an earlier one">
         <field name="version" id="1" type="Keyword"/>
@@ -5094,7 +5094,7 @@
         <field name="seatsMin" id="7" type="uint8"/>
         <field name="seatsMax" id="8" type="uint8"/>
         <field name="isLive" id="9" type="uint8" description="1 if new instances may run it"/>
-        <field name="reserved" id="10" type="uint8" description="From version 7 on, the edition"/>
+        <field name="reserved" id="10" type="uint8" description="From version 7 on, the field edition of DescribeGame"/>
     </sbe:message>
     <sbe:message name="NodeVersionsRecord" id="983" semanticType="master>master" sinceVersion="6" description="The versions of a game node, with a bit for the slot of each">
         <field name="nodeId" id="1" type="int64"/>

@@ -2540,7 +2540,6 @@ components:
         nodes: {type: integer, format: int64}
         users: {type: integer, format: int64}
         instances: {type: integer, format: int64}
-        strictNotice: {type: string, deprecated: true, description: Never present.}
         fillingTables: {type: array, items: {$ref: "#/components/schemas/FillingTable"}}
         masters: {type: integer, format: int64}
         mastersUp: {type: integer, format: int64}
@@ -2789,7 +2788,6 @@ components:
         leader: {type: [string, "null"]}
         term: {type: integer, format: int64}
         failureTolerance: {type: integer, format: int64}
-        strictNotice: {type: [string, "null"], deprecated: true, description: Never present.}
         rates: {$ref: "#/components/schemas/Rates"}
         processes: {type: array, items: {$ref: "#/components/schemas/MonitoredProcess"}}
         operations: {type: array, items: {$ref: "#/components/schemas/Operation"}}
@@ -3034,7 +3032,7 @@ components:
         reason: {type: string}
     VersionChanges:
       type: object
-      description: The findings of a deployment or a rollback, and whether the edition would refuse it without `force`.
+      description: The findings of a deployment or a rollback, and whether it is refused without `force`.
       required: [needsForce, items]
       properties:
         needsForce: {type: boolean}
@@ -3638,7 +3636,7 @@ components:
         items: {type: array, items: {$ref: "#/components/schemas/Asset"}}
     Asset:
       type: object
-      description: An asset. The reply to a change also has the fields from `isStrict` on.
+      description: An asset. The reply to a change also has the fields after `tradable`.
       properties:
         asset: {type: string}
         tradable: {type: boolean}

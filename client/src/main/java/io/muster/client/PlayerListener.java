@@ -121,7 +121,7 @@ public interface PlayerListener
 
     /**
      * The game has set a new value for a key, which replaces the previous one. A key is from 0 to 63, or to 254 in a
-     * typed game of format 2. Values in between may be skipped. States have sequence numbers of their own.
+     * typed game. Values in between may be skipped. States have sequence numbers of their own.
      */
     default void onState(final Player player, final int key, final Output state)
     {

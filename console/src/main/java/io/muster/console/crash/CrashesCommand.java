@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 @Command(
     name = "crashes",
     header = "List the crashed game instances, with stack traces and the commands that replay them.",
-    description = "The masters keep the latest " + CrashLimits.CRASHES_MAX + " crashes, from feature level 5. Run a" +
+    description = "The masters keep the latest " + CrashLimits.CRASHES_MAX + " crashes. Run a" +
         " replay on the machine of its game node, or copy the capture from there.",
     footer = {
         "  ./muster crashes",
