@@ -20,9 +20,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class OldCachesTest
 {
     /** Loads the API and the tests once more, as the classes of an old jar. */
-    private static final class OldLoader extends URLClassLoader implements JarMark.Loader
+    private static final class OldJarLoader extends URLClassLoader implements JarMark.Loader
     {
-        OldLoader()
+        OldJarLoader()
         {
             super(Stream.<Class<?>>of(Pantry.class, TypedGame.class)
                 .map((it) -> it.getProtectionDomain().getCodeSource().getLocation()).toArray(URL[]::new),
@@ -55,7 +55,7 @@ class OldCachesTest
         "shouldCopyAnArrayOfAStaticListAndNameAListWhoseObjectIsMissing" })
     void shouldHoldInAnOldJar(final String name) throws Exception
     {
-        try (OldLoader loader = new OldLoader())
+        try (OldJarLoader loader = new OldJarLoader())
         {
             final Method test = loader.loadClass(OldCachesTest.class.getName()).getDeclaredMethod(name);
             test.setAccessible(true);
