@@ -42,7 +42,7 @@ final class Architecture
     /** World nodes and rehearsals refuse by the same code. */
     private static final String[] GAME_API = {
         "io.muster.game", "io.muster.game.runner", "io.muster.game.service", "io.muster.game.shared",
-        "io.muster.game.web", "io.muster.game.purchase" };
+        "io.muster.game.web", "io.muster.game.purchase", "io.muster.game.old" };
     private static final String LIMITS = "io.muster.game.limit";
 
     /**

@@ -80,7 +80,8 @@ final class Release
     /** Returns the JSON values that the release printed for a recorded command. */
     List<JsonNode> expected(final String command) throws IOException
     {
-        return values(Files.readString(path("expected/" + command + ".out")));
+        // Releases printed the number of outputs also under the name "words".
+        return values(Files.readString(path("expected/" + command + ".out")).replace("\"words\":", "\"outputs\":"));
     }
 
     /** Runs a recorded command with this build, and returns the JSON values that it prints. */
