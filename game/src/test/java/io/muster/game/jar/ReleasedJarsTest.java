@@ -40,7 +40,7 @@ class ReleasedJarsTest
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"85d26fa", "25af58f2", "93ca4c75"})
+    @ValueSource(strings = {"85d26fa", "25af58f2", "93ca4c75", "92ab0af9"})
     void shouldRehearseAGameAsItsReleaseDid(final String release) throws Exception
     {
         final List<GameType> types = GameJar.load(file(release, "roll.jar"), "the jar");
@@ -50,7 +50,7 @@ class ReleasedJarsTest
 
     /** The jar contains the code that the annotation processor of the release generated. */
     @ParameterizedTest
-    @CsvSource({"25af58f2, Tavern", "93ca4c75, Tavern", "93ca4c75, Market"})
+    @CsvSource({"25af58f2, Tavern", "93ca4c75, Tavern", "93ca4c75, Market", "92ab0af9, Tavern", "92ab0af9, Market"})
     void shouldRehearseATypedGameAsItsReleaseDid(final String release, final String project) throws Exception
     {
         final Path jar = file(release, project.toLowerCase(Locale.ROOT) + ".jar");
@@ -59,13 +59,14 @@ class ReleasedJarsTest
             rehearse(project, JarVersion.of(GameJar.load(jar, "the jar").get(0))));
     }
 
-    @Test
-    void shouldCompileTheSourcesOfAProjectWithServices() throws Exception
+    @ParameterizedTest
+    @ValueSource(strings = {"93ca4c75", "92ab0af9"})
+    void shouldCompileTheSourcesOfAProjectWithServices(final String release) throws Exception
     {
-        Files.copy(file("93ca4c75", "market/config/tuning.json"),
+        Files.copy(file(release, "market/config/tuning.json"),
             Files.createDirectories(folder.resolve("muster/config")).resolve("tuning.json"));
 
-        try (Stream<Path> sources = Files.list(file("93ca4c75", "market/src/main/java/games/market")))
+        try (Stream<Path> sources = Files.list(file(release, "market/src/main/java/games/market")))
         {
             compileTyped(sources.sorted());
         }
@@ -73,8 +74,8 @@ class ReleasedJarsTest
         try (URLClassLoader loader = loader(getClass().getClassLoader(), folder))
         {
             // Today's rules also mark the version after which the steps of a document have only added fields.
-            assertEquals(Files.readString(file("93ca4c75", "market.txt")).replace(":2}", ":2,\"$adds\":2}"),
-                rehearse("Market", loader));
+            assertEquals(Files.readString(file(release, "market.txt"))
+                .replace("version\":2}", "version\":2,\"$adds\":2}"), rehearse("Market", loader));
         }
     }
 

@@ -24,7 +24,7 @@ class ReleasedGameTest
     private static final long EVE = 13;
 
     @ParameterizedTest
-    @ValueSource(strings = {"85d26fa", "25af58f2", "93ca4c75"})
+    @ValueSource(strings = {"85d26fa", "25af58f2", "93ca4c75", "92ab0af9"})
     void shouldPlayAndReplayTheGame(final String release, @TempDir final Path dir) throws URISyntaxException
     {
         final List<GameType> types =

@@ -1,0 +1,8 @@
+package games.market;
+
+import io.muster.game.Edition;
+
+@Edition(1)
+final class Project
+{
+}
