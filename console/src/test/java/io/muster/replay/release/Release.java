@@ -29,8 +29,8 @@ final class Release
         "master must behave differently, put the change behind the next feature level.";
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    /** Fields with the path to which the files were unpacked. */
-    private static final Set<String> PATHS = Set.of("dir", "directory");
+    /** Fields with the path to which the files were unpacked, or with the source lines of the replaying build. */
+    private static final Set<String> LOCAL = Set.of("dir", "directory", "stackTrace");
 
     private final Path dir;
 
@@ -124,7 +124,7 @@ final class Release
     {
         if (expected.isObject())
         {
-            expected.properties().stream().filter((field) -> !PATHS.contains(field.getKey())).forEach((field) ->
+            expected.properties().stream().filter((field) -> !LOCAL.contains(field.getKey())).forEach((field) ->
                 assertContains(place + "." + field.getKey(), field.getValue(), actual.path(field.getKey())));
         }
         else if (expected.isArray() && actual.isArray())

@@ -37,6 +37,9 @@ import org.junit.jupiter.api.Assertions;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +101,7 @@ final class ReleasedDatabases implements AutoCloseable
     /** Compares the contents with the output of the release's commands, and logs in with each kind of secret. */
     void assertWhole() throws IOException
     {
-        assertExports("Ada", "Bob", "Eve");
+        assertExports();
         Release.assertContains("audit", expected("guild-audit").get("items"),
             new GuildOperations(store, outbox).audit(keys.path("guild").asLong(), Long.MAX_VALUE).join().get("items"));
         Release.assertContains("reports", expected("reports"),
@@ -113,14 +116,17 @@ final class ReleasedDatabases implements AutoCloseable
         assertEquals(RefusalCode.ACCOUNT_BANNED, login(CredentialKind.DEVICE, "", deviceOf("Eve")).code());
     }
 
-    /** Compares accounts with the exports of the release. */
-    void assertExports(final String... names) throws IOException
+    /** Compares each account that the release has exported. */
+    void assertExports() throws IOException
     {
-        for (final String name : names)
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(release.path("facts"), "export-*.json"))
         {
-            final ObjectNode export = ((ObjectNode)expected("export-" + name)).without(ADDED_FIELDS);
-            Release.assertContains(
-                name, export, accounts.operations().export(export.at("/account/id").asLong()).join());
+            for (final Path file : files)
+            {
+                final ObjectNode export = ((ObjectNode)JSON.readTree(file.toFile())).without(ADDED_FIELDS);
+                Release.assertContains(file.getFileName().toString(),
+                    export, accounts.operations().export(export.at("/account/id").asLong()).join());
+            }
         }
     }
 

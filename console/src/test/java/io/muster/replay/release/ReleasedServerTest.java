@@ -6,30 +6,53 @@ import io.muster.game.saved.SavedJars;
 import io.muster.game.spool.SpoolDirectory;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.status.Counters;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Opens the folder of a stopped server of 93ca4c75. {@code ServeFromReleaseIT} starts a server on it. */
+/** Opens the folders of stopped servers. {@code ServeFromReleaseIT} starts a server on each. */
+@ParameterizedClass
+@CsvSource(delimiter = '|', textBlock = """
+    93ca4c75 | server.zip      | 2 | 1 saved, 2 durable
+    92ab0af9 | server.zip      | 2 | 1 saved, 4 saved, 5 durable, 6 durable, 7 durable, 9 saved, 10 durable
+    92ab0af9 | unfinalized.zip | 3 | 1 saved, 2 durable, 5 saved, 6 durable, 7 durable
+    """)
 class ReleasedServerTest
 {
-    private static Release release;
+    private final String commit;
+    private final String archive;
+    private final int savedJars;
+    private final String savedGames;
 
-    @BeforeAll
-    static void unpack(@TempDir final Path dir) throws IOException
+    private Release release;
+
+    ReleasedServerTest(final String commit, final String archive, final int savedJars, final String savedGames)
     {
-        release = new Release("93ca4c75", dir, List.of("server.zip"));
+        this.commit = commit;
+        this.archive = archive;
+        this.savedJars = savedJars;
+        this.savedGames = savedGames;
+    }
+
+    @BeforeEach
+    void unpack(@TempDir final Path dir) throws IOException
+    {
+        release = new Release(commit, dir, List.of(archive));
     }
 
     @Test
@@ -38,11 +61,15 @@ class ReleasedServerTest
         ReleaseContract.assertDigests(release, Files.readAllLines(release.path("expected/digests.txt")));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = { "state-end", "journal-voyage", "journal-race" })
-    void shouldPrintTheSameContents(final String command) throws IOException
+    /** The commands read the log and the backup, and replay the journal of each instance. */
+    @Test
+    void shouldPrintTheSameContents() throws IOException
     {
-        Release.assertContains(command, release.expected(command), release.actual(command));
+        assertFalse(release.commands().isEmpty());
+        for (final String command : release.commands())
+        {
+            Release.assertContains(command, release.expected(command), release.actual(command));
+        }
     }
 
     @ParameterizedTest
@@ -51,7 +78,7 @@ class ReleasedServerTest
     {
         try (ReleasedDatabases databases = ReleasedDatabases.ofFiles(release, level))
         {
-            databases.assertExports("Ada", "Bob", "Cyd");
+            databases.assertExports();
             assertTrue(databases.store.audit().isSound());
         }
     }
@@ -81,9 +108,10 @@ class ReleasedServerTest
             new SaveAgent(channel, disk, jars, 1 << 20, () -> 0, new Counters());
         }
 
-        assertEquals(List.of("1 saved", "2 durable"), channel.recovered().stream()
-            .map((game) -> game.instanceId + (game.isDurable ? " durable" : " saved")).sorted().toList());
-        assertEquals(2, channel.recovered().stream().map((game) -> jars.fileOf(game.version))
+        assertEquals(savedGames, channel.recovered().stream().sorted(Comparator.comparing((game) -> game.instanceId))
+            .map((game) -> game.instanceId + (game.isDurable ? " durable" : " saved"))
+            .collect(Collectors.joining(", ")));
+        assertEquals(savedJars, channel.recovered().stream().map((game) -> jars.fileOf(game.version))
             .filter(Files::exists).distinct().count());
     }
 }
