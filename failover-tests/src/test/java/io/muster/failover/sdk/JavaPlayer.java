@@ -188,7 +188,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
             case "view" -> mirror.tick() == 0 ? "" : viewOf(mirror.state());
             case "tiles" -> hashOf(mirror.state());
             case "events" -> String.join("; ", events);
-            case "swarm" -> seat(player.rooms().create("swarm", InstanceOptions.DEFAULT, RoomAccess.LISTED));
+            case "swarm" -> seat(player.rooms().create("swarm"));
             case "hatch" -> send(mirror.input(verb, Map.of("egg", Map.of("caste", "DRONE")), 0));
             case "bees" -> ((Map<?, ?>)mirror.state().get("bees")).size();
             default -> keep(verb, a, b);

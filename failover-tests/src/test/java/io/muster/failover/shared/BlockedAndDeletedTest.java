@@ -69,7 +69,7 @@ class BlockedAndDeletedTest
     {
         project.write("config/steps.json", "{\"size\": " + number + "}")
             .write("config/fares.json", "{\"ticket\": " + number + "}");
-        operator.run("deploy booth");
+        operator.run("deploy booth --force");
     }
 
     private void changePricesInARoom(final StudioProject project, final TestPlayer ada) throws IOException

@@ -26,7 +26,7 @@ class DeployTest
     {
         final Operator operator = cluster.operator;
         final StudioProject project = StudioProject.in(operator.folder());
-        final String first = StudioProject.versionIn(operator.run("deploy counter"));
+        final String first = StudioProject.versionIn(operator.run("deploy counter --force"));
         final long old = enter(cluster, "Deploya");
 
         project.write("config/steps.json", "{\n\"size\": \"two\"}");

@@ -39,7 +39,7 @@ class EngineServersTest
     {
         final String keys = "{\"collections\": [\"loadout\"], \"warm\": 0, \"healthSeconds\": 600}";
         final EngineProject project = EngineProject.in(operator.folder().resolve("engines")).with("duel", keys);
-        operator.runRemote("deploy engines");
+        operator.runRemote("deploy engines --force");
         final TestPlayer ina = players.login("Ina", Credential.device(Credential.newDeviceSecret()));
         final TestPlayer ole = players.login("Ole", Credential.device(Credential.newDeviceSecret()));
         Stream.of(ina, ole).forEach((it) -> it.player().tickets()

@@ -43,7 +43,7 @@ class GeneratedClientIT
             Files.writeString(folder.resolve("api.json"), operator.awaitApi().get("/v1/openapi.json").toString());
             final String classPath = build(folder);
             StudioProject.in(folder).write("src/main/java/games/Shop.java", SERVICE);
-            operator.run("deploy counter");
+            operator.run("deploy counter --force");
             operator.run("bots --game arena --game connect-four --profile social --players 8 --readers 0 --seconds 10");
             final TestPlayer cody = cluster.players.login("cody");
             cody.player().rooms().create(Puppet.NAME,

@@ -68,6 +68,7 @@ class GuildLifeTest
 
     private void shouldGuardTheStore(final PlayerGuild leader, final PlayerGuild member)
     {
+        operator.run("asset put gems --tradable");
         operator.run("account grant Gunnar gems=50 --key guild-gems");
         resultOf(member.deposit("gems", 30));
         assertRefused(RefusalCode.BALANCE_TOO_LOW, member.deposit("gems", 30));

@@ -54,7 +54,7 @@ class LargeAccountTest
     {
         new StudioProject(operator.folder().resolve("album")).write("pom.xml", "<project/>")
             .write("src/main/java/games/Album.java", ALBUM).write("src/main/java/games/Table.java", TABLE);
-        operator.run("deploy album");
+        operator.run("deploy album --force");
         try
         {
             players.await(() -> operator.run("services").contains("album.collect"));

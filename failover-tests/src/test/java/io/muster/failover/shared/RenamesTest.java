@@ -59,7 +59,7 @@ class RenamesTest
 
     private void whileDeployed(final String method, final String rollback, final Executable steps)
     {
-        operator.run("deploy well");
+        operator.run("deploy well --force");
         try
         {
             players.await(() -> operator.run("services").contains(method));

@@ -133,7 +133,7 @@ class ServicesTest
     {
         new StudioProject(operator.folder().resolve("club")).write("pom.xml", "<project/>")
             .write("src/main/java/games/Club.java", SOURCE).write("src/main/java/games/Bazaar.java", BAZAAR);
-        operator.run("deploy club");
+        operator.run("deploy club --force");
         try
         {
             players.await(() -> operator.run("services").contains("club.entered"));

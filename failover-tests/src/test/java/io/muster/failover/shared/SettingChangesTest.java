@@ -14,17 +14,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @OnSharedCluster
 class SettingChangesTest
 {
-    /** Each request goes to another master, which may not have applied the change before it. */
+    /** Each request goes to another master, which may lack the change before it. The list is from the first. */
     @Test
     void shouldApplyEachOfManyChangesInARow(final SharedCluster cluster)
     {
         final LocalCluster nodes = cluster.operator.cluster();
         final List<LocalNode> masters = nodes.nodes(ProcessKind.MASTER);
-        for (int i = 0; i < 20; i++)
+        for (int i = 0; i < 22; i++)
         {
             assertEquals(Optional.of("NONE"),
-                nodes.command(masters.get(i % masters.size()), "/settings/change?master.grace=" + (581 + i) + "s"));
+                nodes.command(masters.get(i % masters.size()), "/settings/change?master.grace=" + (579 + i) + "s"));
         }
-        assertTrue(cluster.operator.run("settings list").matches("(?s).*master.grace +10m.*"));
+        assertTrue(cluster.operator.run("settings list").matches("(?s).*master.grace +600s.*"));
     }
 }

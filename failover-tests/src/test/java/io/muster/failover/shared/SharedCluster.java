@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  */
 final class SharedCluster implements AutoCloseable
 {
-    /** One of the cluster's jars has the edition, so a rollback that abandons a test's documents needs force. */
+    /** A rollback that abandons a test's documents needs force. */
     static final String BACK_TO_JARS = "rollback --force";
 
     private static final List<String> SETTINGS = List.of(

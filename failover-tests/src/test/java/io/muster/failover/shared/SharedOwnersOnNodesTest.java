@@ -70,7 +70,8 @@ class SharedOwnersOnNodesTest
         final Player ada = players.login("VaultAda", Credential.device(Credential.newDeviceSecret())).player();
         final Player bob = players.login("VaultBob", Credential.device(Credential.newDeviceSecret())).player();
         operator.run("leaderboard put relics");
-        operator.run("deploy " + ServiceJar.write(Files.createDirectory(operator.folder().resolve("vault")), SOURCE));
+        operator.run(
+            "deploy --force " + ServiceJar.write(Files.createDirectory(operator.folder().resolve("vault")), SOURCE));
         try
         {
             final long guild = unite(ada, bob);

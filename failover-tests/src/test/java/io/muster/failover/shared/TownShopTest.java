@@ -67,7 +67,7 @@ class TownShopTest
     {
         new StudioProject(operator.folder().resolve("smithy")).write("pom.xml", "<project/>")
             .write("src/main/java/games/Forge.java", FORGE).write("src/main/java/games/Smithy.java", SMITHY);
-        operator.run("deploy smithy");
+        operator.run("deploy smithy --force");
         try
         {
             players.await(() -> operator.run("services").contains("forge.buy"));

@@ -43,7 +43,7 @@ public final class LibraryWarnings
             final List<String> warnings = new ArrayList<>();
             if (!JarMark.isIn(jar) && !JarMark.isDueFor(jar))
             {
-                return List.of(ErrorCode.JAR_OUTDATED.code() + " " + JarMark.UPGRADE_STEP);
+                return List.of(ErrorCode.JAR_OUTDATED.code() + " " + file.getFileName() + ": " + JarMark.UPGRADE_STEP);
             }
             if (!replaced.isEmpty())
             {

@@ -1,6 +1,7 @@
 package io.muster.failover.fault.game;
 
 import io.muster.game.GameType;
+import io.muster.game.old.JarMark;
 import io.muster.game.samples.Arena;
 import io.muster.node.version.ZipFiles;
 
@@ -24,6 +25,7 @@ public final class SampleCopies
     private static final String COPIES = "io/muster/game/release/";
     /** A jar sees none of the node's codecs, so it brings those of the samples. */
     private static final Pattern USED = Pattern.compile("(" + SAMPLES + "|io/muster/codecs/samples/)[\\w$]+");
+    private static final String WORDS = "rude-words-en.txt";
     private static final List<String> ALL =
         List.of("Arena$Type", "ConnectFour$Type", "HeroHall$Type", "Lobby$Type", "RealmType", "TypedArenaType");
 
@@ -36,6 +38,11 @@ public final class SampleCopies
     {
         final Map<String, byte[]> files = new TreeMap<>();
         addTo(files, ALL);
+        files.put(JarMark.FILE, JarMark.bytes());
+        try (InputStream words = Arena.class.getResourceAsStream(WORDS))
+        {
+            files.put(COPIES + WORDS, words.readAllBytes());
+        }
         final Path jar = folder.resolve("samples.jar");
         ZipFiles.write(jar, files);
         return jar;

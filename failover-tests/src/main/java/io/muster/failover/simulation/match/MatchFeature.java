@@ -77,7 +77,7 @@ public final class MatchFeature implements SimulatedFeature
     @Override
     public List<String> invariantNames()
     {
-        return List.of("PlacedAsInModel", "PlacedOnce", "UserInOneMatch", "CancelledStaysCancelled", "AgeKept",
+        return List.of("PlacedOnce", "UserInOneMatch", "CancelledStaysCancelled", "AgeKept",
             "RosterFitsRules", "TicketInOneRange", "QueuesKnown", "NoTicketLost", "WaitBounded", "NoGhosts",
             "RangesMerge", "RatingsAgree");
     }
@@ -100,6 +100,8 @@ public final class MatchFeature implements SimulatedFeature
             nodes.add(new SimulatedMatchNode(FIRST_NODE_ID + i, world.context(), world.splitRandom(), settings));
         }
         nodes.forEach(world::add);
+        // The players of a new match arrive as one group.
+        world.checker().model().followSeats();
         world.players().addFacet((player) ->
         {
             players.add(new TicketFacet(this, player));

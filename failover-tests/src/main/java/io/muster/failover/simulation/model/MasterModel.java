@@ -85,12 +85,6 @@ public final class MasterModel
         followed = new FollowedSeats(this);
     }
 
-    /** True after {@link #followSeats}. */
-    public boolean followsSeats()
-    {
-        return followed != null;
-    }
-
     /** Applies an entry. @return the expected outcome of a batch, or null. */
     public ApplyResult apply(final LogEntry entry)
     {

@@ -1,7 +1,6 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.CommandPartDecoder;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.DeregisterNodeDecoder;
@@ -19,7 +18,6 @@ import io.muster.codecs.MakeDurableDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.OfferStoreDecoder;
-import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.ReportDrainDecoder;
@@ -51,7 +49,6 @@ final class ModelCommands
     private final ModelUsers users;
     private final ModelRequests requests;
     private final ModelRooms rooms;
-    private final ModelMatches matches;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final UserEnterDecoder userEnter = new UserEnterDecoder();
     private final UserLeaveDecoder userLeave = new UserLeaveDecoder();
@@ -68,7 +65,6 @@ final class ModelCommands
         this.users = users;
         requests = new ModelRequests(model, users);
         rooms = new ModelRooms(model, users, requests);
-        matches = new ModelMatches(model, requests);
     }
 
     void apply(final ModelNode from, final DirectBuffer buffer, final int offset)
@@ -113,10 +109,6 @@ final class ModelCommands
             case SetRegionDecoder.TEMPLATE_ID ->
                 locate(from, new SetRegionDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ReportDrainDecoder.TEMPLATE_ID -> from.drainLeft = buffer.getInt(at);
-            case PlaceMatchDecoder.TEMPLATE_ID ->
-                matches.on(new PlaceMatchDecoder().wrapAndApplyHeader(buffer, offset, header));
-            case CommandPartDecoder.TEMPLATE_ID ->
-                matches.on(from, new CommandPartDecoder().wrapAndApplyHeader(buffer, offset, header));
             case OfferStoreDecoder.TEMPLATE_ID ->
                 model.world.on(from, new OfferStoreDecoder().wrapAndApplyHeader(buffer, offset, header));
             case RevokeAccountDecoder.TEMPLATE_ID ->

@@ -26,8 +26,6 @@ public final class ModelInstance
     boolean isDurable;
     /** 0 for the general grace time. */
     long graceMs;
-    /** True if only a match may seat players here. */
-    boolean isReserved;
     /** Null unless a player has created the instance. */
     ModelRooms.RoomKind kind;
     long code;

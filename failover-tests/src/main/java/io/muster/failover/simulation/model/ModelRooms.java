@@ -256,10 +256,9 @@ final class ModelRooms
         {
             return RefusalCode.SPECTATORS_FULL;
         }
-        if (!isSpectator && (instance.isReserved || instance.freeSeat() < 0 || instance.isLocked))
+        if (!isSpectator && (instance.freeSeat() < 0 || instance.isLocked))
         {
-            return instance.isReserved ? RefusalCode.INSTANCE_MATCHED :
-                instance.freeSeat() < 0 ? RefusalCode.INSTANCE_FULL : RefusalCode.INSTANCE_LOCKED;
+            return instance.freeSeat() < 0 ? RefusalCode.INSTANCE_FULL : RefusalCode.INSTANCE_LOCKED;
         }
         return !instance.node.isOpen() ? RefusalCode.NODE_DRAINING :
             instance.node.isSuspended ? RefusalCode.INSTANCE_UNAVAILABLE :

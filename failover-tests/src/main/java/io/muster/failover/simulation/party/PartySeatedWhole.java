@@ -35,6 +35,7 @@ final class PartySeatedWhole implements Invariant, EventObserver
     private final List<UserSeat> offersDue = new ArrayList<>();
     private final List<UserSeat> grantsDue = new ArrayList<>();
     private TableScan members;
+    private TableScan areas;
     private int seatsWithOthers;
 
     private record UserSeat(long userId, long instanceId)
@@ -45,17 +46,15 @@ final class PartySeatedWhole implements Invariant, EventObserver
     public void onStart(final MasterModel model)
     {
         members = new TableScan(model.engine(), "party-users");
-        // A member that travels alone has its party in the offer too. GroupTravelsWhole checks such a world.
-        if (!model.followsSeats())
-        {
-            model.observe(this);
-        }
+        areas = new TableScan(model.engine(), "areas");
+        model.observe(this);
     }
 
     @Override
     public void onEvent(final int nodeId, final DirectBuffer event, final int length)
     {
-        if (FrameSchema.templateId(event, 0) != OfferSeatDecoder.TEMPLATE_ID)
+        // A member that travels alone has its party in the offer too. GroupTravelsWhole checks a world with areas.
+        if (FrameSchema.templateId(event, 0) != OfferSeatDecoder.TEMPLATE_ID || !areas.ids().isEmpty())
         {
             return;
         }

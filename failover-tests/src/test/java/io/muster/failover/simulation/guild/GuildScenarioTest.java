@@ -4,6 +4,7 @@ import io.muster.codecs.GameTypes;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildAdmission;
 import io.muster.codecs.GuildMemberState;
+import io.muster.failover.simulation.asset.AssetFeature;
 import io.muster.failover.simulation.sanction.ScriptedSanction;
 import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
@@ -21,7 +22,7 @@ class GuildScenarioTest
 {
     private final StoreFeature store = new StoreFeature();
     private final GuildFeature guilds = new GuildFeature(store);
-    private final SimulatedWorld world = SimulatedWorld.scripted(1, store, guilds);
+    private final SimulatedWorld world = SimulatedWorld.scripted(1, store, guilds, new AssetFeature(store));
     private final GuildFacet ada = login();
     private final GuildFacet bob = login();
 

@@ -207,9 +207,10 @@ class OwedWorkTest
     void shouldKeepHooksThroughAFaultAndAReleaseWithoutThem()
     {
         served.release(Courier.class, BadHooks.class);
-        assertEquals("0", served.call("courier.total"));
+        assertEquals("CALL_FAILED", served.call("courier.total"));
         assertThrows(CompletionException.class, () -> served.resultOf(served.services().hooks().settle(BOB)));
         served.release(Courier.class);
+        assertEquals("0", served.call("courier.total"));
         assertEquals(Set.of("ACCOUNT_CREATED", "ACCOUNT_DELETED"), Set.copyOf(failed("name")));
 
         served.release(Courier.class, Fixed.class);
@@ -220,9 +221,9 @@ class OwedWorkTest
     }
 
     @Test
-    void shouldKeepWhatAPlayerHasSavedBeforeALateWelcome()
+    void shouldKeepWhatAPlayerHasSavedBeforeTheLateWelcomeOfAnOldJar() throws ClassNotFoundException
     {
-        served.release(Courier.class, BadHooks.class);
+        served.release(new OldJarLoader(OwedWorkTest.class).loadClass(Courier.class.getName()), BadHooks.class);
         served.call("courier.saves", ada, 1);
         served.await(() -> served.balance(ada, "saves") == 1);
 

@@ -58,7 +58,7 @@ final class ServedWorld implements PlayerFacet
     /** Restarts the game nodes with other services. */
     void release(final Class<?>... services)
     {
-        final ServiceSet set = ServiceSet.load(getClass().getClassLoader(), Stream.of(services).flatMap((type) ->
+        final ServiceSet set = ServiceSet.load(services[0].getClassLoader(), Stream.of(services).flatMap((type) ->
             Stream.concat(Stream.of(type.getName()), Stream.of(type.getDeclaredMethods())
             .filter((it) -> it.isAnnotationPresent(Callable.class)).map((it) ->
             type.getName() + " " + it.getName() + " a b c".substring(0, 2 * it.getParameterCount() - 2)))).toList());
