@@ -25,8 +25,13 @@ class FrozenFilesTest
         9fad4a97d4d2a396787f42889fdd1c4988e2c3e92d4e591b383d606ec596e0b7 85d26fa/expected.zip
         9678b95f2a5ad24a515161a6559a6d863bf76506d95928504caea66bad01a40f 85d26fa/full-instance.muster
         bbf272bb41ac88a7e50b4181c067f1e9ced9457e0f1c5c4834413ef71e072cb8 85d26fa/stored.zip
+        ed0a51f2382b38b55b79d8af60458da7ac57bc9289f02a8570a8946c6ec7ca52 92ab0af9/expected.zip
+        cad20ca606c5acbcd20c31b0d179db461986fb19c9be60f96323e68eade5b1f6 92ab0af9/not-strict.zip
+        fb7008a913a3ddbeaad886bf5ba736c37e9a0d555c4b6de6cd03f842d8119e0f 92ab0af9/postgresql.zip
         31c415d81ce2d268c94f62606db36b43d749a80995646fe28f8a2921f8c9fbd3 92ab0af9/server-killed.zip
         897dff3e96e03f5cff4d1ee87d3d499b6efe5ec6955ba949d293ce00d5d55ae5 92ab0af9/server.zip
+        512a59094d502ab52548895aee17cd44563a618d64bb81a007892ca996452a57 92ab0af9/sqlite.zip
+        e8eb472d754211ab55c3ea09e7488c21a1156bf2cb874c138213622931b91653 92ab0af9/stored.zip
         9029ad4ec16db269e5b5c1d84ba367a8b264ecf4ad22e0947bb8f28f974706fb 92ab0af9/unfinalized-killed.zip
         c43cc0186b71c6af99666c8db119c2a618184472967c4df5e9046260fbc8af95 92ab0af9/unfinalized.zip
         44ac2d8f3d27375d3800a314df9acba1960b7425c1c98200d920a15f2f70aa1a 93ca4c75/expected.zip

@@ -81,7 +81,8 @@ final class Release
     List<JsonNode> expected(final String command) throws IOException
     {
         // Releases printed the number of outputs also under the name "words".
-        return values(Files.readString(path("expected/" + command + ".out")).replace("\"words\":", "\"outputs\":"));
+        return values(Files.readString(path("expected/" + command + ".out"))
+            .replaceAll("\"words\":(?=\\d)", "\"outputs\":"));
     }
 
     /** Runs a recorded command with this build, and returns the JSON values that it prints. */

@@ -21,7 +21,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class ReleasedPostgresIT
 {
     @ParameterizedTest
-    @CsvSource({ "25af58f2, 7, accounts 2, store 4", "93ca4c75, 7, accounts 2, store 4" })
+    @CsvSource({ "25af58f2, 7, accounts 2, store 4", "93ca4c75, 7, accounts 2, store 4",
+        "92ab0af9, 7, accounts 2, store 4" })
     void shouldReadEverythingBeforeAndAfterTheMigration(
         final String commit, final int level, final String accounts, final String store, @TempDir final Path dir)
         throws IOException

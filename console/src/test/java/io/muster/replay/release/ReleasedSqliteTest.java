@@ -30,7 +30,8 @@ class ReleasedSqliteTest
     private Release release;
 
     @ParameterizedTest
-    @CsvSource({ "25af58f2, 7, accounts 2, store 4", "93ca4c75, 7, accounts 2, store 4" })
+    @CsvSource({ "25af58f2, 7, accounts 2, store 4", "93ca4c75, 7, accounts 2, store 4",
+        "92ab0af9, 7, accounts 2, store 4" })
     void shouldReadEverythingAndMigrateToTheVersionsOfTheLastRelease(
         final String commit, final int level, final String accounts, final String store) throws IOException
     {
@@ -47,7 +48,7 @@ class ReleasedSqliteTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "25af58f2", "93ca4c75" })
+    @ValueSource(strings = { "25af58f2", "93ca4c75", "92ab0af9" })
     void shouldReadEverythingAfterTheMigration(final String commit) throws IOException
     {
         try (ReleasedDatabases databases = open(commit, FeatureLevel.NEWEST))
@@ -56,9 +57,10 @@ class ReleasedSqliteTest
         }
     }
 
-    /** Ada's hero has trained once while no world node ran. */
+    /** Ada has won one coin in a game while no world node ran. */
     @ParameterizedTest
-    @CsvSource({ "25af58f2, 7", "25af58f2, " + FeatureLevel.NEWEST, "93ca4c75, 7", "93ca4c75, " + FeatureLevel.NEWEST })
+    @CsvSource({ "25af58f2, 7", "25af58f2, " + FeatureLevel.NEWEST, "93ca4c75, 7", "93ca4c75, " + FeatureLevel.NEWEST,
+        "92ab0af9, 7", "92ab0af9, " + FeatureLevel.NEWEST })
     void shouldApplyTheOpenWritesOfTheSpoolsOnce(final String commit, final int level) throws IOException
     {
         try (ReleasedDatabases databases = open(commit, level))

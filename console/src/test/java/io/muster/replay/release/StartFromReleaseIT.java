@@ -107,6 +107,23 @@ class StartFromReleaseIT
         });
     }
 
+    /** A cluster at level 7 needs no conversion, and stays at that level until an operator finalizes it. */
+    @Test
+    void shouldContinueTheLogOf92ab0af9WithoutACopy() throws IOException
+    {
+        final Release release = new Release("92ab0af9", dir);
+        moveDirectories(release);
+        final List<JsonNode> state = release.expected("state-end");
+
+        startAndCheck(release, false, (records) ->
+        {
+            assertRows(state.get(3), records, "users", USER_FIELDS);
+            assertRows(state.get(4), records, "instances", INSTANCE_FIELDS);
+            assertRows(state.get(9), records, "settings", List.of("id", "value"));
+            assertRows(state.get(19), records, "guilds", List.of("id", "name"));
+        });
+    }
+
     /** The moments of the kills follow from the seed, and the result must not depend on them. */
     @Test
     void shouldLoseNothingWhenTheConversionIsKilled() throws IOException, InterruptedException
@@ -169,9 +186,15 @@ class StartFromReleaseIT
         }
     }
 
-    /** Starts the masters, checks the records of each, stops them, and compares their logs and snapshots. */
     private void startAndCheck(final Release release, final Consumer<Records> check)
     {
+        startAndCheck(release, true, check);
+    }
+
+    /** Starts the masters, checks the records of each, stops them, and compares their logs and snapshots. */
+    private void startAndCheck(final Release release, final boolean isConverted, final Consumer<Records> check)
+    {
+        final int level = isConverted ? FeatureLevel.NEWEST : 7;
         SETTINGS.forEach((name, value) -> plan.with(ProcessKind.MASTER, name, value));
         try (LocalCluster cluster = new LocalCluster(plan, true))
         {
@@ -179,9 +202,10 @@ class StartFromReleaseIT
             for (final LocalNode master : cluster.nodes())
             {
                 final Records records = new Records(new Replicas(cluster, List.of(master)));
-                Await.until(60, () -> "the newest level", () -> records.byId("settings", LEVEL)
-                    .filter((row) -> row.path("value").asInt() == FeatureLevel.NEWEST).isPresent());
-                assertTrue(Files.exists(DataCopy.in(plan.data().resolve(master.name())).resolve("archive")));
+                Await.until(60, () -> "level " + level, () -> records.byId("settings", LEVEL)
+                    .filter((row) -> row.path("value").asInt() == level).isPresent());
+                assertEquals(isConverted,
+                    Files.exists(DataCopy.in(plan.data().resolve(master.name())).resolve("archive")));
                 check.accept(records);
             }
             cluster.stopAll();
