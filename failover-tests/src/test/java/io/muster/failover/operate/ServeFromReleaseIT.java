@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.client.Player;
 import io.muster.client.account.Credential;
+import io.muster.client.call.CallRefusedException;
+import io.muster.codecs.RefusalCode;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.sdk.Sdks;
@@ -11,15 +13,20 @@ import io.muster.game.typed.wire.Mirror;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.Await;
 import io.muster.node.BuildVersion;
+import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.PortBlock;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.URI;
@@ -30,29 +37,42 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * This build's server continues in the frozen folders of a server of 93ca4c75, with the project {@code market}.
+ * This build's server continues in the frozen folders of the releases' servers, with the project {@code market}.
  * <p>
  * Ada and Bob are in a voyage of the first version, in which a move is one mile. Cyd is in a durable race of the second
  * version, in which a move is ten miles. Each game has had three moves. Ada had 100 gold and 50 gems. She has sown two
  * plots for 16 gold, has got one gold from Bob, and has offered him 5, 6 and 11 gems for 20 gold each. The northern
  * plot and the last offer were due after a day; the southern plot and the other offers wait for centuries.
+ * <p>
+ * The folders of 92ab0af9 have further games, each of which has removed a player: the saved {@code inn}, and the
+ * durable {@code duel} and {@code dice}. Those of Dan, Fay and Gil were compiled without the edition, and the typed
+ * ones have format 1. {@code facts/next.json} has what the release showed after one more move in each game.
  */
 @Tag("upgrades")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class ServeFromReleaseIT
 {
     private static final Path FROZEN =
-        Path.of(System.getProperty("muster.root"), "replay-tools/src/test/resources/releases/93ca4c75");
+        Path.of(System.getProperty("muster.root"), "replay-tools/src/test/resources/releases");
+    /** The players that have created the further games. Hal and Ian exist only on the server of level 7. */
+    private static final Set<String> HOSTS = Set.of("Dan", "Fay", "Gil", "Hal", "Ian");
+    private static final Set<String> DURABLE_GAMES = Set.of("duel", "dice");
 
     private final PortBlock ports = PortBlock.claim();
 
@@ -63,11 +83,22 @@ class ServeFromReleaseIT
     private TestCluster players;
     private JsonNode facts;
 
-    private record Device(Player player, Mirror mirror)
+    /** @param mirror null in a game of bytes. */
+    private record Device(TestPlayer received, Mirror mirror)
     {
+        Player player()
+        {
+            return received.player();
+        }
+
+        String state()
+        {
+            return mirror == null ? received.state(0) : mirror.state().toString();
+        }
+
         void send(final DirectBuffer input)
         {
-            player.input(input, 0, input.capacity());
+            player().input(input, 0, input.capacity());
         }
     }
 
@@ -77,10 +108,12 @@ class ServeFromReleaseIT
         CloseHelper.closeAll(players, server, ports);
     }
 
-    @Test
-    void shouldContinueAStoppedServerBeforeAndAfterTheUpgradeIsFinal() throws IOException
+    @ParameterizedTest
+    @CsvSource({ "93ca4c75/server.zip, 6", "92ab0af9/server.zip, 7" })
+    void shouldContinueAStoppedServerBeforeAndAfterTheUpgradeIsFinal(final String archive, final int level)
+        throws IOException
     {
-        start("server.zip");
+        start(archive);
         final Device ada = resume("Ada");
         final Device bob = resume("Bob");
         final Device cyd = resume("Cyd");
@@ -91,7 +124,7 @@ class ServeFromReleaseIT
         move(cyd, 40);
         assertEquals("Dover", ada.mirror.state().get("port"));
 
-        finalizeUpgrade();
+        finalizeUpgrade(level);
         server.down();
         serve();
 
@@ -103,26 +136,144 @@ class ServeFromReleaseIT
         awaitBalances(ada, Map.of("gold", 125L, "gems", 39L, "corn", 3L));
         awaitBalances(bob, Map.of("gold", 59L, "gems", 11L));
         awaitBalances(cyd, Map.of("gold", 91L, "rye", 3L, "laps", 5L));
-        players.await(() -> resultOf(ada.player.store().read("logbook", "main")).orElseThrow().text()
+        players.await(() -> resultOf(ada.player().store().read("logbook", "main")).orElseThrow().text()
             .contains("\"landings\":4"));
         assertPlotsAndClaim(ada);
     }
 
-    @Test
-    void shouldResumeTheDurableGameOfAKilledServer() throws IOException
+    @ParameterizedTest
+    @CsvSource({ "93ca4c75/server-killed.zip, 6", "92ab0af9/server-killed.zip, 7" })
+    void shouldResumeTheDurableGameOfAKilledServer(final String archive, final int level) throws IOException
     {
-        start("server-killed.zip");
+        start(archive);
         final Device cyd = resume("Cyd");
         assertDueWorkIsDone(login("Ada"));
         move(cyd, 40);
 
-        finalizeUpgrade();
+        finalizeUpgrade(level);
 
         move(cyd, 50);
         awaitBalances(cyd, Map.of("gold", 91L, "rye", 3L, "laps", 5L));
     }
 
+    /** The second start resumes what this build has saved of the old games, at the newest level. */
+    @ParameterizedTest
+    @CsvSource({ "server, 7", "server-killed, 7", "unfinalized, 6", "unfinalized-killed, 6" })
+    void shouldContinueEachGameByTheRulesOfItsBeginning(final String name, final int level) throws IOException
+    {
+        start("92ab0af9/" + name + ".zip");
+        final JsonNode next = new ObjectMapper().readTree(folder.resolve("facts/next.json").toFile());
+        final Map<String, Device> devices = new TreeMap<>();
+        next.propertyStream().map(Map.Entry::getKey)
+            .filter((player) -> !name.endsWith("killed") || DURABLE_GAMES.contains(gameOf(player)))
+            .forEach((player) -> devices.put(player, resume(player)));
+
+        finalizeUpgrade(level);
+        server.down();
+        serve();
+        HOSTS.stream().filter(devices::containsKey).map(devices::get).forEach((host) -> host.send(
+            host.mirror == null ? new UnsafeBuffer(new byte[]{ 'r' }) : host.mirror.input("move", Map.of(), 0)));
+
+        devices.forEach((player, device) ->
+        {
+            players.await(() -> !device.state().equals(facts.get("seats").get(player).get("state").asText()));
+            assertEquals(next.get(player).asText(), device.state(), player);
+        });
+        // Fay's game saves a number beyond its @Range, which had no effect without the edition.
+        awaitBalances(devices.get("Fay"), Map.of("gold", 100L, "coins", 3L));
+        final String documents = operator.run("account export Fay");
+        assertTrue(documents.contains("drinks\\\":3"), documents);
+    }
+
+    /** Kim has bought three swords for 10 gold each. A failed question holds 25 gold in escrow. */
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void shouldKeepSharedOwnersEscrowAndFailedWork(final boolean isRestored) throws IOException
+    {
+        unpack("92ab0af9/server.zip");
+        if (isRestored)
+        {
+            restore();
+        }
+        serveAndConnect();
+        final Device kim = login("Kim");
+        finalizeUpgrade(7);
+
+        assertEquals("3", resultOf(kim.player().services().call("stall.buy", "{\"stall\":1}")));
+        assertEquals("[\"2\",\"1\"]", resultOf(kim.player().services().call("stall.cheapest", "{}")));
+        awaitBalances(kim, Map.of("gold", 35L));
+        final JsonNode work = new ObjectMapper().readTree(operator.run("work list Kim --json")).get("items");
+        assertEquals(List.of("Grind", "Pledge"), work.findValuesAsText("name").stream().sorted().toList());
+        work.forEach((item) -> operator.run("work cancel Kim " + item.get("id").asText()));
+        awaitBalances(kim, Map.of("gold", 60L));
+    }
+
+    /** Kim has deposited three of five relics, which are not tradable, while the server was not strict. */
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void shouldLetAGuildWithdrawItsOldDepositsAfterTheConversion(final boolean isRestored) throws IOException
+    {
+        unpack("92ab0af9/unfinalized.zip");
+        if (isRestored)
+        {
+            restore();
+        }
+        serveAndConnect();
+        finalizeUpgrade(6);
+
+        assertWithdrawsRelics(3, Map.of("gold", 100L, "relic", 5L));
+    }
+
+    /** The guild has five relics, of which Lou has deposited two after the snapshot. Kim has two relics left. */
+    @Test
+    void shouldLetAGuildOfAClusterThatWasNotStrictWithdrawItsOldDeposits() throws IOException
+    {
+        unpack("92ab0af9/not-strict.zip");
+        try
+        {
+            operator.up(ports, Stream.concat(
+                Operator.PATIENT.stream(), Stream.of("master.logTerm=256k", "master.segment=256k")).toList());
+            operator.awaitReady();
+            players = new TestCluster(operator.cluster());
+            finalizeUpgrade(7);
+
+            assertWithdrawsRelics(5, Map.of("gold", 100L, "relic", 7L));
+        }
+        finally
+        {
+            operator.downIfUp();
+        }
+    }
+
+    private void assertWithdrawsRelics(final int count, final Map<String, Long> balances)
+    {
+        final Device kim = login("Kim");
+        resultOf(kim.player().guild().withdraw("relic", count));
+
+        awaitBalances(kim, balances);
+        final Throwable refusal =
+            assertThrows(CompletionException.class, () -> resultOf(kim.player().guild().deposit("relic", 1)));
+        assertEquals(RefusalCode.ASSET_NOT_TRADABLE, ((CallRefusedException)refusal.getCause()).code());
+    }
+
     private void start(final String archive) throws IOException
+    {
+        unpack(archive);
+        serveAndConnect();
+    }
+
+    /** Replaces the data by their backup, as on a new machine. */
+    private void restore() throws IOException
+    {
+        FileTrees.delete(operator.data());
+        try (Stream<Path> backups = Files.list(folder.resolve("backups")))
+        {
+            operator.run("restore " + folder.relativize(backups.filter(Files::isDirectory).findFirst().orElseThrow()) +
+                " --into data --members 0=127.0.0.1:" + ports.port(0));
+        }
+    }
+
+    private void unpack(final String archive) throws IOException
     {
         try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(FROZEN.resolve(archive))))
         {
@@ -138,6 +289,10 @@ class ServeFromReleaseIT
         facts = new ObjectMapper().readTree(folder.resolve("facts/keys.json").toFile());
         server = new OperatedServer(folder);
         operator = server.operator;
+    }
+
+    private void serveAndConnect()
+    {
         serve();
         players = new TestCluster(operator.cluster());
     }
@@ -152,14 +307,22 @@ class ServeFromReleaseIT
     {
         final JsonNode seat = facts.get("seats").get(name);
         final Device device = login(name);
-        // The game sends a whole state when a new client acknowledges that it has none.
-        players.await(device.mirror::isAckDue);
-        device.send(device.mirror.ack());
-        players.await(() -> device.mirror.tick() > 0);
-        assertEquals(seat.get("instanceId").asLong(), device.player.instanceId());
-        assertEquals(seat.get("seat").asInt(), device.player.seat());
-        assertEquals(seat.get("state").asText(), device.mirror.state().toString());
+        if (device.mirror != null)
+        {
+            // The game sends a whole state when a new client acknowledges that it has none.
+            players.await(device.mirror::isAckDue, device.received);
+            device.send(device.mirror.ack());
+        }
+        players.await(() -> device.mirror == null ? !device.state().isEmpty() : device.mirror.tick() > 0);
+        assertEquals(seat.get("instanceId").asLong(), device.player().instanceId());
+        assertEquals(seat.get("seat").asInt(), device.player().seat());
+        assertEquals(seat.get("state").asText(), device.state());
         return device;
+    }
+
+    private String gameOf(final String player)
+    {
+        return facts.path("seats").path(player).path("game").asText();
     }
 
     /** The tokens of the recording have expired, so the player shows the secret of its device. */
@@ -167,9 +330,9 @@ class ServeFromReleaseIT
     {
         final TestPlayer player = players.beginLogin(
             name, Credential.device(name.repeat(11).substring(0, 32).getBytes(StandardCharsets.US_ASCII)));
-        final Mirror mirror = player.mirrorStates();
+        final Mirror mirror = gameOf(name).equals("dice") ? null : player.mirrorStates();
         players.await(player::isWelcome, player);
-        return new Device(player.player(), mirror);
+        return new Device(player, mirror);
     }
 
     /** The timer has paid the corn, the expired offer has returned its gems, and the job has had its late run. */
@@ -225,10 +388,15 @@ class ServeFromReleaseIT
         assertEquals(expectedMiles, device.mirror.state().get("miles"));
     }
 
-    private void finalizeUpgrade()
+    /** The start has already raised data from below level 7 to the newest level. */
+    private void finalizeUpgrade(final int recordedLevel)
     {
         final String before = operator.run("upgrade status");
-        assertTrue(before.contains("feature level 6."), before);
+        assertTrue(before.contains("has feature level " + (recordedLevel < 7 ? FeatureLevel.NEWEST : 7)), before);
+        if (recordedLevel < 7)
+        {
+            return;
+        }
         final String after = operator.run(
             "upgrade finalize " + BuildVersion.NAME + " --without-backup --confirm " + BuildVersion.NAME);
         assertTrue(after.contains("feature level " + FeatureLevel.NEWEST), after);
@@ -236,13 +404,13 @@ class ServeFromReleaseIT
 
     private void awaitBalances(final Device device, final Map<String, Long> balances)
     {
-        Await.until(Operator.COMMAND_S, () -> balances + " instead of " + resultOf(device.player.store().balances()),
-            () -> resultOf(device.player.store().balances()).equals(balances));
+        Await.until(Operator.COMMAND_S, () -> balances + " instead of " + resultOf(device.player().store().balances()),
+            () -> resultOf(device.player().store().balances()).equals(balances));
     }
 
     private String call(final Device device, final String method, final String arguments)
     {
-        return resultOf(device.player.services().call("farm." + method, arguments));
+        return resultOf(device.player().services().call("farm." + method, arguments));
     }
 
     private <T> T resultOf(final CompletableFuture<T> call)
