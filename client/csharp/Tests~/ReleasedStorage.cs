@@ -21,7 +21,7 @@ namespace Muster.Driver
         /// <summary>Throws if a check fails.</summary>
         internal static void Check(string releases)
         {
-            foreach (string release in "25af58f2 93ca4c75".Split(' '))
+            foreach (string release in "25af58f2 93ca4c75 92ab0af9".Split(' '))
             {
                 foreach ((string kind, ReleasedStorage storage) in Recorded(releases, release))
                 {

@@ -50,7 +50,7 @@ async function proofs(auth, storage, end = 'close') {
     return shown;
 }
 
-for (const release of ['25af58f2', '93ca4c75']) {
+for (const release of ['25af58f2', '93ca4c75', '92ab0af9']) {
     const { loggedOut, ...logins } = recorded(release);
     for (const [kind, items] of Object.entries(logins)) {
         test(`a login of ${release} continues, also at the second start: ${kind}`, async () => {

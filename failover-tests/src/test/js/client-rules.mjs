@@ -350,7 +350,7 @@ test('lets the node refuse a name that fits into no message', async () =>
     assert.deepEqual([message, name.length], ['Login', 256]);
 });
 
-for (const release of ['25af58f2', '93ca4c75'])
+for (const release of ['25af58f2', '93ca4c75', '92ab0af9'])
 {
     test(`continues the identities that ${release} has stored`, async () =>
     {

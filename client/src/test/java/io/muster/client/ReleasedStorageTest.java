@@ -25,7 +25,7 @@ class ReleasedStorageTest
     private final PlayerFixture fixture = new PlayerFixture();
 
     @ParameterizedTest
-    @ValueSource(strings = { "25af58f2", "93ca4c75" })
+    @ValueSource(strings = { "25af58f2", "93ca4c75", "92ab0af9" })
     void shouldContinueAVisitor(final String release) throws IOException
     {
         final String stored = recorded(release, 0);
@@ -41,7 +41,7 @@ class ReleasedStorageTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "25af58f2", "93ca4c75" })
+    @ValueSource(strings = { "25af58f2", "93ca4c75", "92ab0af9" })
     void shouldContinueAnAccount(final String release) throws IOException
     {
         final String stored = recorded(release, 1);
