@@ -2,6 +2,7 @@ package io.muster.failover.operate;
 
 import io.muster.client.account.Credential;
 import io.muster.failover.MusterProcess;
+import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.node.Await;
@@ -79,7 +80,8 @@ class CapturedTrafficIT
         {
             final Operator operator = new Operator(Path.of(args[0]));
             operator.run(Operator.upCommand(PortBlock.at(Integer.parseInt(args[1])), Operator.PATIENT) +
-                " --set accounts.hashMemory=64k --front");
+                " --set accounts.hashMemory=64k --front --games " +
+                SampleCopies.writeTo(operator.folder()).getFileName());
             final InNamespace test =
                 new InNamespace(operator, operator.cluster(), HostsFile.read(HostsFile.in(operator.data())));
 

@@ -1,6 +1,7 @@
 package io.muster.failover.operate;
 
 import io.muster.failover.MusterProcess;
+import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.sdk.Driver;
 import io.muster.failover.sdk.Scenario;
 import io.muster.failover.sdk.ScenarioRun;
@@ -44,7 +45,8 @@ class FrontNodesIT
         jar = TavernJar.writeTo(folder);
         operator.run(Operator.upCommand(ports, Operator.PATIENT) + " --set session.datagrams=true" +
             " --set mail.url=print --front --games " + folder.relativize(jar) + " --games " +
-            folder.relativize(TavernJar.writeSquareTo(folder)));
+            folder.relativize(TavernJar.writeSquareTo(folder)) + " --games " +
+            folder.relativize(SampleCopies.writeTo(folder)));
     }
 
     @AfterAll

@@ -1,6 +1,7 @@
 package io.muster.failover.operate;
 
 import io.muster.build.FirstStart;
+import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.shared.PuppetJar;
 import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.PortBlock;
@@ -23,7 +24,7 @@ final class OperatedCluster implements BeforeEachCallback, AfterEachCallback, Af
     private PortBlock ports;
     private Operator operator;
 
-    /** Adds a game without a snapshot. */
+    /** Adds a game without a snapshot, and copies of the samples. */
     OperatedCluster withPuppet()
     {
         hasPuppet = true;
@@ -43,7 +44,8 @@ final class OperatedCluster implements BeforeEachCallback, AfterEachCallback, Af
         {
             ports = PortBlock.claim();
             operator = new Operator(Files.createTempDirectory("muster-operated-"));
-            final Path[] games = hasPuppet ? new Path[]{PuppetJar.writeTo(operator.folder())} : new Path[0];
+            final Path[] games = !hasPuppet ? new Path[0] :
+                new Path[]{PuppetJar.writeTo(operator.folder()), SampleCopies.writeTo(operator.folder())};
             FirstStart.run(() -> operator.up(ports, Operator.PATIENT, games));
         }
     }

@@ -8,6 +8,7 @@ import io.muster.build.FirstStart;
 import io.muster.client.PlayerState;
 import io.muster.client.account.Credential;
 import io.muster.console.local.LocalAdminApi;
+import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.shared.TavernJar;
@@ -77,7 +78,7 @@ class WebConsoleIT
         FirstStart.run(() -> browser = new Chromium());
         ports = PortBlock.claim();
         operator = new Operator(folder);
-        assertTrue(operator.up(ports, Operator.PATIENT, TavernJar.writeTo(folder))
+        assertTrue(operator.up(ports, Operator.PATIENT, TavernJar.writeTo(folder), SampleCopies.writeTo(folder))
             .contains(LocalAdminApi.url(operator.data())));
         token = Files.readString(LocalAdminApi.tokenFile(operator.data())).strip();
         api = operator.awaitApi();

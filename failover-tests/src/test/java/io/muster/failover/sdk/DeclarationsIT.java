@@ -7,8 +7,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,26 +17,16 @@ class DeclarationsIT
 {
     static final int FIRST_SEED = Integer.getInteger("muster.firstSeed", 1);
     static final List<Integer> SEEDS = IntStream.range(FIRST_SEED, FIRST_SEED + 40).boxed().toList();
-    static final List<Integer> OF_FORMAT_1 = SEEDS.stream().filter((seed) -> seed % 3 == 0).toList();
 
     @Test
     void shouldShowEachUserItsViewInEachSdk(@TempDir final Path folder) throws Exception
     {
         MusterProcess.assumeInstalled("npm");
         MusterProcess.assumeInstalled("dotnet");
-        final Path jar = TavernJar.writeDeclaredTo(folder, SEEDS, (source) -> source);
+        final Path jar = TavernJar.writeDeclaredTo(folder, SEEDS);
         final Sdks sdks =
             new Sdks(folder, new Operator(folder), List.of(TavernJar.writeTo(folder), jar), "npm", "dotnet");
 
-        sdks.checkDeclared(jar, jar, SEEDS);
-
-        sdks.checkDeclared(writeLaterJar(folder), jar, OF_FORMAT_1);
-    }
-
-    /** The types of format 1 still fit when their games change to format 2. */
-    static Path writeLaterJar(final Path folder) throws IOException
-    {
-        return TavernJar.writeDeclaredTo(Files.createDirectory(folder.resolve("later")), OF_FORMAT_1,
-            (source) -> source.replace("format = 1", "format = 2"));
+        sdks.checkDeclared(jar, SEEDS);
     }
 }

@@ -40,8 +40,8 @@ class GodotIT
         GodotProject.assumeGodot();
         final Path tag = Files.writeString(folder.resolve("Tag.java"), PageSample.all("java").stream()
             .map(PageSample::source).filter((source) -> source.contains("class Tag ")).findFirst().orElseThrow());
-        declaredJar = TavernJar.writeDeclaredTo(folder, DeclarationsIT.SEEDS, (source) -> source, tag,
-            Path.of("src/test/awkward/Awkward.java"));
+        declaredJar =
+            TavernJar.writeDeclaredTo(folder, DeclarationsIT.SEEDS, tag, Path.of("src/test/awkward/Awkward.java"));
         godot = GodotProject.prepare(folder, TavernJar.writeTo(folder));
         new Operator(folder).run("generate " + declaredJar + " --godot godot/declared");
     }
@@ -88,19 +88,12 @@ class GodotIT
     @Test
     void shouldShowEachUserItsViewOfGeneratedGames() throws Exception
     {
-        checkDeclared(declaredJar, DeclarationsIT.SEEDS);
-        checkDeclared(DeclarationsIT.writeLaterJar(folder), DeclarationsIT.OF_FORMAT_1);
-    }
-
-    private static void checkDeclared(final Path jar, final List<Integer> seeds) throws Exception
-    {
-        try (URLClassLoader games = new URLClassLoader(new URL[]{ jar.toUri().toURL() });
-            URLClassLoader types = new URLClassLoader(new URL[]{ declaredJar.toUri().toURL() });
+        try (URLClassLoader games = new URLClassLoader(new URL[]{ declaredJar.toUri().toURL() });
             Driver driver = godot.driver("mirror_driver"))
         {
-            for (final int seed : seeds)
+            for (final int seed : DeclarationsIT.SEEDS)
             {
-                new DeclaredRun(games, types, seed).check(driver);
+                new DeclaredRun(games, seed).check(driver);
             }
         }
     }

@@ -90,22 +90,16 @@ public final class Sdks
             app().resolve("node-driver.mjs").toString(), url));
     }
 
-    /**
-     * Plays the generated games of a jar, and checks the state of each SDK that can run here.
-     *
-     * @param typesJar from which the types of those games were generated.
-     */
-    public void checkDeclared(final Path jar, final Path typesJar, final List<Integer> seeds)
-        throws IOException, ClassNotFoundException
+    /** Plays the generated games of a jar, and checks the state of each SDK that can run here. */
+    public void checkDeclared(final Path jar, final List<Integer> seeds) throws IOException, ClassNotFoundException
     {
         try (URLClassLoader games = new URLClassLoader(new URL[]{ jar.toUri().toURL() });
-            URLClassLoader types = new URLClassLoader(new URL[]{ typesJar.toUri().toURL() });
             Driver ts = isBuilt("npm") ? typeScript("") : null;
             Driver cs = isBuilt("dotnet") ? cSharp("cs", "") : null)
         {
             for (final int seed : seeds)
             {
-                final DeclaredRun run = new DeclaredRun(games, types, seed);
+                final DeclaredRun run = new DeclaredRun(games, seed);
                 Stream.of(ts, cs).filter(Objects::nonNull).forEach(run::check);
             }
         }

@@ -49,7 +49,7 @@ public class SdksTest
         if (sdks == null)
         {
             folder = Files.createTempDirectory("muster-sdks-");
-            declaredJar = TavernJar.writeDeclaredTo(folder, SEEDS, (source) -> source, writeSamples());
+            declaredJar = TavernJar.writeDeclaredTo(folder, SEEDS, writeSamples());
             final List<Path> jars = List.of(TavernJar.writeTo(folder), declaredJar);
             sdks = new Sdks(folder, new Operator(folder), jars, "npm", "dotnet");
         }
@@ -129,7 +129,7 @@ public class SdksTest
     @Test
     void shouldShowEachUserItsViewOfGeneratedGames() throws Exception
     {
-        sdks.checkDeclared(declaredJar, declaredJar, SEEDS);
+        sdks.checkDeclared(declaredJar, SEEDS);
     }
 
     @Test

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
@@ -44,18 +43,17 @@ public final class TavernJar
     }
 
     /**
-     * Writes a jar with the game of the {@link Declaration} of each seed, after a change of its source.
+     * Writes a jar with the game of the {@link Declaration} of each seed.
      *
      * @param others the source files of further games.
      */
-    public static Path writeDeclaredTo(
-        final Path folder, final List<Integer> seeds, final UnaryOperator<String> change, final Path... others)
+    public static Path writeDeclaredTo(final Path folder, final List<Integer> seeds, final Path... others)
         throws IOException
     {
         final List<Path> sources = new ArrayList<>(List.of(others));
         for (final int seed : seeds)
         {
-            sources.add(Files.writeString(folder.resolve("G" + seed + ".java"), change.apply(Declaration.of(seed))));
+            sources.add(Files.writeString(folder.resolve("G" + seed + ".java"), Declaration.of(seed)));
         }
         return writeTo(folder, "declared", sources);
     }

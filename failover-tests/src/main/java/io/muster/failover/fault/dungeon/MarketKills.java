@@ -3,6 +3,7 @@ package io.muster.failover.fault.dungeon;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.game.LoseGameNode;
+import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.fault.service.TwoShards;
 import io.muster.failover.fault.store.StoreFault;
 import io.muster.operations.local.ClusterPlan;
@@ -73,6 +74,7 @@ public final class MarketKills implements StoreFault
         project = new DungeonProject(0);
         runePrice = project.welcomeWith(AuctionBots.START_GOLD);
         release = project.build(1);
+        SampleCopies.addTo(plan);
         store = new TwoShards(plan.matching());
     }
 

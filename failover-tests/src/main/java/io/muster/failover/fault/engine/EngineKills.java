@@ -8,6 +8,7 @@ import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.engine.Duellists.Duellist;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.game.LoseGameNode;
+import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.fault.service.TwoShards;
 import io.muster.failover.fault.store.StoreFault;
 import io.muster.game.engine.EngineHosting;
@@ -87,6 +88,7 @@ public final class EngineKills implements StoreFault
     {
         plan.matching().storing().with(ProcessKind.GAME, EngineHosting.PORTS,
             "\"" + plan.ports().port(FIRST_PORT) + "-" + plan.ports().port(PortBlock.SIZE - 1) + "\"");
+        SampleCopies.addTo(plan);
         project = EngineProject.in(plan.data().resolve("engines"));
         VICES.forEach((vice) -> project.with(vice, "{\"warm\": 1, \"startSeconds\": 20, \"healthSeconds\": 10}", vice,
             project.root().resolve("vices").toAbsolutePath().toString()));

@@ -4,9 +4,12 @@ import io.muster.game.GameType;
 import io.muster.game.old.JarMark;
 import io.muster.game.samples.Arena;
 import io.muster.node.version.ZipFiles;
+import io.muster.operations.local.ClusterPlan;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,19 @@ public final class SampleCopies
 
     private SampleCopies()
     {
+    }
+
+    /** Gives the game nodes of a drill all samples, which its players need beside a deployed project. */
+    public static void addTo(final ClusterPlan plan)
+    {
+        try
+        {
+            plan.games(writeTo(Files.createDirectories(plan.data().resolve("samples"))).toString());
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
     }
 
     /** Writes {@code samples.jar} with all samples into a folder, and returns the file. */

@@ -36,7 +36,6 @@ public final class DeclaredRun
     private final Random random;
     private final TypedGameType<?, ?> type;
     private final Shape state;
-    private final Shape clientState;
     private final Rehearsal steady;
     private final List<LossyClient> clients;
 
@@ -51,18 +50,13 @@ public final class DeclaredRun
 
     /**
      * Plays the game of a {@link Declaration}, and checks the Java SDK.
-     *
-     * @param generated has the version of that game from which the types of the other SDKs were generated.
      */
-    public DeclaredRun(final ClassLoader games, final ClassLoader generated, final int seed)
-        throws ClassNotFoundException
+    public DeclaredRun(final ClassLoader games, final int seed) throws ClassNotFoundException
     {
         this.seed = seed;
         random = new Random(seed);
         type = (TypedGameType<?, ?>)Members.create(games.loadClass("games.declared.G" + seed + "Type"));
         state = type.shape().state();
-        clientState =
-            ((TypedGameType<?, ?>)Members.create(generated.loadClass(type.getClass().getName()))).shape().state();
         steady = new Rehearsal(type, seed);
         moved = new Rehearsal(type, seed);
         clients = Stream.generate(() -> new LossyClient(type.name(), type.shape().format() == 2)).limit(3).toList();
@@ -210,8 +204,7 @@ public final class DeclaredRun
         final Map<?, ?> seen = (Map<?, ?>)view.of(worldOf(steady), state, -1);
         final Map<Object, Object> mobs = new HashMap<>();
         ((Map<?, ?>)seen.get("mobs")).keySet().forEach((id) -> mobs.put(id, view.mobs().get((int)id)));
-        client.truths.put(tick, new LossyClient.Truth(seen,
-            clientState.equals(state) ? seen : view.of(worldOf(steady), clientState, -1), mobs));
+        client.truths.put(tick, new LossyClient.Truth(seen, mobs));
         IntStream.range(0, GameShape.KEYS_MAX).filter((key) -> stateOf(moved, number, key) != null)
             .forEach((key) -> assertEquals(stateOf(steady, number, key), stateOf(moved, number, key)));
 

@@ -47,11 +47,8 @@ final class LossyClient
     private int shownTick;
     private int shownCount;
 
-    /**
-     * @param typed the state as the generated types show it.
-     * @param mobs  the object of each mob that the user sees.
-     */
-    record Truth(Map<?, ?> state, Object typed, Map<Object, Object> mobs)
+    /** @param mobs the object of each mob that the user sees. */
+    record Truth(Map<?, ?> state, Map<Object, Object> mobs)
     {
     }
 
@@ -122,10 +119,10 @@ final class LossyClient
         if (mirror.tick() != shownTick)
         {
             final Truth now = truths.get(mirror.tick());
-            final Truth before = shownTick == 0 ? new Truth(Map.of("mobs", Map.of()), null, Map.of()) :
+            final Truth before = shownTick == 0 ? new Truth(Map.of("mobs", Map.of()), Map.of()) :
                 truths.get(shownTick);
             assertEquals(now.state, mirror.state(), () -> game + " at tick " + mirror.tick());
-            final String text = ExpectedView.textOf(now.typed) + changesOf(before, now);
+            final String text = ExpectedView.textOf(now.state) + changesOf(before, now);
             reply.append(" ").append(mirror.tick()).append(" ").append(smoothed(before, now)).append(" ")
                 .append(text.length() > SPELLED_MAX ? text.hashCode() : text);
             shownTick = mirror.tick();
