@@ -1,5 +1,6 @@
 package io.muster.failover.operate;
 
+import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.sdk.Driver;
 import io.muster.failover.sdk.GodotProject;
 import io.muster.failover.sdk.Scenario;
@@ -47,7 +48,7 @@ class GodotScenariosIT
         final Set<String> uncalled = godot.traceCalls();
         // EngineSdksIT and GodotServerIT call these.
         uncalled.removeIf((method) -> method.contains("engine_server"));
-        operator.up(ports, SdkScenariosIT.SETTINGS, jar, TavernJar.writeSquareTo(folder));
+        operator.up(ports, SdkScenariosIT.SETTINGS, jar, TavernJar.writeSquareTo(folder), SampleCopies.writeTo(folder));
         driver = godot.driver("scenario_driver", Sdks.webSocketUrl(operator.cluster()));
 
         final Stream<DynamicTest> scenarios = Stream

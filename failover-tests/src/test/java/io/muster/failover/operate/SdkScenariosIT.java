@@ -2,6 +2,7 @@ package io.muster.failover.operate;
 
 import com.sun.net.httpserver.HttpServer;
 import io.muster.failover.MusterProcess;
+import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.sdk.Driver;
 import io.muster.failover.sdk.Scenario;
 import io.muster.failover.sdk.Sdks;
@@ -48,7 +49,7 @@ class SdkScenariosIT
             final Path jar = TavernJar.writeTo(folder);
             final Sdks sdks = new Sdks(folder, operator, List.of(jar), "npm", "dotnet", "mono");
             assertTrue(sdks.isBuilt("npm") && sdks.isBuilt("dotnet"));
-            operator.up(ports, SETTINGS, jar, TavernJar.writeSquareTo(folder));
+            operator.up(ports, SETTINGS, jar, TavernJar.writeSquareTo(folder), SampleCopies.writeTo(folder));
             drivers.addAll(sdks.drivers(operator.cluster()));
             drivers.add(sdks.mono("csmo", "tcp://" + operator.cluster().playerEndpoints().get(0)));
             drivers.add(sdks.mono("csmws", Sdks.webSocketUrl(operator.cluster())));

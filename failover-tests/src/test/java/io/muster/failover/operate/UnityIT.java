@@ -1,6 +1,7 @@
 package io.muster.failover.operate;
 
 import io.muster.failover.MusterProcess;
+import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.sdk.Driver;
 import io.muster.failover.sdk.ProcessDriver;
 import io.muster.failover.sdk.Scenario;
@@ -117,7 +118,8 @@ class UnityIT
             ports = PortBlock.claim();
             final Stream<String> patient = Operator.PATIENT.stream().filter((it) -> !it.contains("heartbeat"));
             final Stream<String> own = Stream.of("session.heartbeat=3s", "mail.url=print", "session.datagrams=true");
-            operator.up(ports, Stream.concat(patient, own).toList(), tavern, TavernJar.writeSquareTo(folder));
+            operator.up(ports, Stream.concat(patient, own).toList(), tavern, TavernJar.writeSquareTo(folder),
+                SampleCopies.writeTo(folder));
         }
 
         @AfterAll

@@ -48,9 +48,7 @@ public final class DeclaredRun
     private Rehearsal moved;
     private int tick;
 
-    /**
-     * Plays the game of a {@link Declaration}, and checks the Java SDK.
-     */
+    /** Plays the game of a {@link Declaration}, and checks the Java SDK. */
     public DeclaredRun(final ClassLoader games, final int seed) throws ClassNotFoundException
     {
         this.seed = seed;
