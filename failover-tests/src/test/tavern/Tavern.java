@@ -70,7 +70,7 @@ public final class Tavern extends TypedGame<Tavern.Hall>
 
     static List<String> tradableAssets()
     {
-        return List.of("boots");
+        return List.of("boots", "coins");
     }
 
     @Override
