@@ -366,7 +366,8 @@ class ServeFromReleaseIT
         awaitVersion(device, "10", "second page");
         final String withdrawn = StudioProject.versionIn(operator.run("rollback"));
         awaitVersion(device, "1", "first page");
-        operator.run("deploy " + withdrawn);
+        // The second version of 92ab0af9 begins to check the @Range of Fay's document.
+        operator.run("deploy " + withdrawn + (gameOf("Fay").isEmpty() ? "" : " --force"));
         awaitVersion(device, "10", "second page");
     }
 
