@@ -16,6 +16,7 @@ import io.muster.master.seed.SeedSettings;
 import io.muster.master.settings.EngineSettingsParser;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.log.NodeLog;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.io.File;
@@ -126,7 +127,15 @@ final class ReplicaStartup
         {
             throw refusal;
         }
-        replaceLog(ErrorCode.FILES_CORRUPT, reason.getMessage().replace(ErrorCode.FILES_CORRUPT.code() + " ", ""));
+        if (reason.error() == ErrorCode.BUG)
+        {
+            warnings.accept(NodeLog.withTrace(reason.getMessage(), refusal));
+            replaceLog(ErrorCode.FILES_CORRUPT, "the log cannot be opened, for the unknown cause above");
+        }
+        else
+        {
+            replaceLog(ErrorCode.FILES_CORRUPT, reason.getMessage().replace(ErrorCode.FILES_CORRUPT.code() + " ", ""));
+        }
     }
 
     private void openLog()

@@ -17,12 +17,16 @@ import java.nio.MappedByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 
 /**
- * Removes partly written frames that a kill or a power failure leaves at the end of a recording. The archive refuses to
- * start with such a frame. No committed entry is lost, because an entry is committed only after its block is synced.
+ * Ends the recordings that a kill or a power failure has left open, and removes their partly written frames. No
+ * committed entry is lost, because an entry is committed only after its block is synced.
+ * <p>
+ * The archive would search for the end itself, but it refuses a torn frame, and also fails on sound ones: a padding of
+ * several pages, or a frame at the end of one of its reads.
  */
 public final class TornFrameRepair
 {
@@ -52,29 +56,25 @@ public final class TornFrameRepair
         {
             final List<RecordingLayout> recordings = new ArrayList<>();
             CatalogView.listRecordings(archiveDir, RecordingLayout.listener(recordings::add));
-            recordings.stream().filter((it) -> it.stopPosition() == AeronArchive.NULL_POSITION).forEach(this::repair);
+            recordings.stream().filter((it) -> it.stopPosition() == AeronArchive.NULL_POSITION)
+                .forEach((it) -> CatalogFile.setStopPosition(archiveDir, it.recordingId(), repair(it)));
         }
     }
 
-    void repair(final RecordingLayout recording)
+    /** Returns the stop position. It is in the last file even if an earlier one is missing, so that a reader fails. */
+    long repair(final RecordingLayout recording)
     {
-        long position = recording.startPosition();
-        File file = recording.fileOf(archiveDir, position);
-        File next = file;
-        while (next.exists())
-        {
-            file = next;
-            position += recording.segmentBytes();
-            next = recording.fileOf(archiveDir, position);
-        }
-        if (file.length() > 0)
-        {
-            final boolean isFirst = position - recording.segmentBytes() == recording.startPosition();
-            repair(file, isFirst ? recording.termOffset(recording.startPosition()) : 0);
-        }
+        final String prefix = recording.recordingId() + "-";
+        final long position = Stream.of(archiveDir.list((dir, name) -> name.matches(prefix + "\\d+\\.rec")))
+            .mapToLong((name) -> Long.parseLong(name, prefix.length(), name.indexOf('.'), 10))
+            .reduce(recording.startPosition(), Math::max);
+        final File file = recording.fileOf(archiveDir, position);
+        final int offset = (int)recording.fileOffset(position);
+        return file.length() > 0 ? position - offset + repair(file, offset) : position;
     }
 
-    private void repair(final File file, final int firstOffset)
+    /** Returns the end of the last frame that stays. */
+    private int repair(final File file, final int firstOffset)
     {
         final MappedByteBuffer mapped = IoUtil.mapExistingFile(file, file.getName());
         try
@@ -83,7 +83,6 @@ public final class TornFrameRepair
             final int last = lastFrame(bytes, firstOffset);
             final int offset = firstTorn(bytes, firstOffset, last);
             final int end = Math.min(bytes.capacity(), last + alignedLength(bytes, last));
-            // The archive would follow an impossible length, and its checksum would read beyond its buffer.
             if (end <= bytes.capacity() - HEADER_LENGTH && bytes.getInt(end) > 0)
             {
                 refuseIfFrame(file, bytes, end);
@@ -96,7 +95,9 @@ public final class TornFrameRepair
                 mapped.force();
                 warnings.accept(ErrorCode.FRAME_TORN.code() + " the process was killed in the middle of a write;" +
                     " truncated " + file + " at " + offset);
+                return offset;
             }
+            return last + alignedLength(bytes, last);
         }
         finally
         {

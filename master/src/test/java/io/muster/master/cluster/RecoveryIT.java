@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A follower with corrupt snapshots recovers the same state as the others. */
@@ -86,6 +87,31 @@ class RecoveryIT
         cluster.member(member).kill();
         recoverAfter(member, SnapshotFiles::tearTheLog, 0);
         assertTrue(cluster.member(member).output().contains("M0134"), cluster.member(member).output());
+    }
+
+    @Test
+    void shouldOpenAllLogsAfterAKillAcrossAMib(@TempDir final Path own)
+    {
+        final List<Integer> members = List.of(0, 1, 2);
+        try (MasterCluster killed = new MasterCluster(own, Map.of(
+            "master.logTerm", "8m", "master.segment", "8m", "master.lease", "600s")).start())
+        {
+            try (ScriptedNode session = new ScriptedNode(driver.aeron, killed.ingressEndpoints(), 2))
+            {
+                session.register(1);
+                session.send(EncodedCommands.userEnter(1, "Ada"));
+                session.awaitApplied();
+                members.forEach((id) -> killed.member(id).kill());
+            }
+            SnapshotFiles.endLogsAcrossAMib(
+                members.stream().map((id) -> new SnapshotFiles(own.resolve("master-" + id))).toList());
+
+            killed.repair();
+
+            members.forEach((id) -> killed.awaitStatus(id, "applied_position", 1 << 20));
+            members.forEach((id) -> assertEquals(1, killed.status(id, "users")));
+            assertFalse(killed.output().contains("M0141"), killed::output);
+        }
     }
 
     /** The snapshot stays valid: the build that wrote it can start with it. */

@@ -13,6 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -134,18 +135,43 @@ public final class SnapshotFiles
     /** Appends a frame of three pages to the log of which only the first was written, as after a kill. */
     public void tearTheLog()
     {
-        final File file;
-        try (RecordingLog log = new RecordingLog(dir.resolve("cluster").toFile(), false))
-        {
-            file = dir.resolve("archive").resolve(log.findLastTermRecordingId() + "-0.rec").toFile();
-        }
-        withFile(file, (bytes) ->
+        withFile(logFile(), (bytes) ->
         {
             final int end = recordedBytes(bytes);
             bytes.putBytes(end, bytes, lastFrame(bytes), DataHeaderFlyweight.HEADER_LENGTH);
             bytes.putInt(end + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, end);
             bytes.putInt(end, 3 * PAGE_BYTES);
         });
+    }
+
+    /** Gives replicas the longest of their logs, and repeats its last frame until one crosses the first MiB. */
+    public static void endLogsAcrossAMib(final List<SnapshotFiles> replicas)
+    {
+        final UnsafeBuffer longest = new UnsafeBuffer(ByteBuffer.allocateDirect(2 << 20));
+        replicas.forEach((it) -> withFile(it.logFile(), (bytes) ->
+            longest.putBytes(0, bytes, 0, recordedBytes(bytes))));
+        final int last = lastFrame(longest);
+        final int end = recordedBytes(longest);
+        // Zeros lengthen the copies, so that none ends at the MiB.
+        for (int frame = end, next; frame < 1 << 20; frame = next)
+        {
+            next = BitUtil.align(frame + end - last, PAGE_BYTES / 4) + PAGE_BYTES / 8;
+            longest.putBytes(frame, longest, last, end - last);
+            longest.putInt(frame, next - frame);
+            longest.putInt(frame + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, frame);
+            final int message = frame + DataHeaderFlyweight.HEADER_LENGTH;
+            longest.putInt(frame + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET,
+                Checksums.crc32c().compute(longest.addressOffset(), message, next - message));
+        }
+        replicas.forEach((it) -> withFile(it.logFile(), (bytes) -> bytes.putBytes(0, longest, 0, longest.capacity())));
+    }
+
+    private File logFile()
+    {
+        try (RecordingLog log = new RecordingLog(dir.resolve("cluster").toFile(), false))
+        {
+            return dir.resolve("archive").resolve(log.findLastTermRecordingId() + "-0.rec").toFile();
+        }
     }
 
     private List<Entry> valid(final int serviceId)
