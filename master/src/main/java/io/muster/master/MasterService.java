@@ -182,6 +182,7 @@ final class MasterService implements ClusteredService
     {
         status.onTerm(leadershipTermId, leaderMemberId);
         witnessChannel.onLeader(leaderMemberId);
+        clockWatch.onTerm();
         disk.onTerm(leadershipTermId, logSessionId);
         leaderTermPublisher.onTerm(leadershipTermId);
         handover.onTerm(leadershipTermId, cluster.logPosition());

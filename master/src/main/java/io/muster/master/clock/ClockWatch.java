@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * becomes the leader, so that there is one warning instead of three.
  * <p>
  * During a replay, or without a leader, the difference changes all the time. It is due to the clocks only if it remains
- * the same.
+ * the same. A replica that stays behind the log sees too large a difference, so the least one of a term counts.
  */
 public final class ClockWatch
 {
@@ -26,6 +26,8 @@ public final class ClockWatch
     private boolean isTickNew;
     private long differenceMs;
     private long sinceNs;
+    private boolean isTermNew = true;
+    private long leastMs;
     private long stableMs;
     private long reportedMs;
 
@@ -39,6 +41,12 @@ public final class ClockWatch
     {
         this.wallClock = wallClock;
         this.warnings = warnings;
+    }
+
+    /** Notes that another clock may stamp the ticks from here on. */
+    public void onTerm()
+    {
+        isTermNew = true;
     }
 
     /** Notes the timestamp of a tick of the log. */
@@ -66,7 +74,9 @@ public final class ClockWatch
 
     private void compare(final long nowNs)
     {
-        final long newDifferenceMs = wallClock.time() - timestampMs;
+        // The log's time is monotonic in a term, and so is this one. The wall clock may be set at any time.
+        final long nowMs = TimeUnit.NANOSECONDS.toMillis(nowNs);
+        final long newDifferenceMs = nowMs - timestampMs;
         if (Math.abs(newDifferenceMs - differenceMs) > JITTER_MS)
         {
             differenceMs = newDifferenceMs;
@@ -74,7 +84,9 @@ public final class ClockWatch
         }
         else if (nowNs - sinceNs >= STABLE_NS)
         {
-            stableMs = differenceMs;
+            leastMs = isTermNew ? differenceMs : Math.min(leastMs, differenceMs);
+            isTermNew = false;
+            stableMs = wallClock.time() - nowMs + leastMs;
         }
     }
 

@@ -57,6 +57,30 @@ class ClockWatchTest
         assertEquals(List.of(), warnings);
     }
 
+    @Test
+    void shouldNotTakeASteadyLagForAWrongClock()
+    {
+        run(30, wallMs, TICK_MS, false);
+        run(50, wallMs - 8_000, TICK_MS, false);
+        watch.onTerm();
+        run(50, wallMs, TICK_MS, true);
+
+        assertEquals(List.of(), warnings);
+    }
+
+    @Test
+    void shouldWarnWhenTheWallClockOfAFollowerWasSetAheadDuringATerm()
+    {
+        run(30, wallMs, TICK_MS, false);
+        wallMs += DAY_MS;
+        run(30, wallMs - DAY_MS, TICK_MS, false);
+        watch.onTerm();
+        run(50, wallMs - DAY_MS, TICK_MS, true);
+
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.get(0).contains(" 86400 s ahead of"), warnings.get(0));
+    }
+
     /** Runs for so many ticks, each with a timestamp that is so much later than the one before. */
     private void run(final int ticks, final long firstTimestampMs, final long stepMs, final boolean isLeader)
     {
