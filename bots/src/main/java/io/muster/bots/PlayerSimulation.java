@@ -358,7 +358,8 @@ public final class PlayerSimulation implements AutoCloseable
     boolean expects(final RefusalCode code)
     {
         return settings.mayLackDatabases && ExpectedRefusals.withoutDatabase(code) ||
-            settings.mayLackWorldNodes && code == RefusalCode.NO_WORLD_NODE;
+            settings.mayLackWorldNodes && code == RefusalCode.NO_WORLD_NODE ||
+            settings.mayTimeOutCalls && code == RefusalCode.CALL_TIMED_OUT;
     }
 
     boolean hasQueue(final String game)

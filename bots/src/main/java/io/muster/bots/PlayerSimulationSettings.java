@@ -75,6 +75,9 @@ public final class PlayerSimulationSettings
     /** True if all world nodes may be away, so that NO_WORLD_NODE is no error. */
     public boolean mayLackWorldNodes;
 
+    /** True if the nodes may be so slow that the SDK gives a call up, so that CALL_TIMED_OUT is no error. */
+    public boolean mayTimeOutCalls;
+
     /** True if a gap of play goes on while its player reconnects, as after the loss of a front node. */
     public boolean gapsSpanReconnects;
 

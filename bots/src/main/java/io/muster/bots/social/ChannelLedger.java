@@ -39,8 +39,9 @@ final class ChannelLedger
         counts.chatReordered += agrees(index, number) ? 0 : 1;
     }
 
-    void onRefused()
+    void onRefused(final boolean hasTimedOut)
     {
+        counts.chatTimedOut += hasTimedOut ? 1 : 0;
         unanswered--;
     }
 

@@ -60,7 +60,6 @@ final class SimulatedChannel implements ChatListener
             }
             else
             {
-                ledger.onRefused();
                 onRefused(error instanceof CompletionException ? error.getCause() : error);
             }
             return null;
@@ -69,7 +68,9 @@ final class SimulatedChannel implements ChatListener
 
     private void onRefused(final Throwable error)
     {
-        if (!(error instanceof CallRefusedException refusal && isExpected.test(refusal.code())))
+        final RefusalCode code = error instanceof CallRefusedException refusal ? refusal.code() : RefusalCode.NONE;
+        ledger.onRefused(code == RefusalCode.CALL_TIMED_OUT);
+        if (!isExpected.test(code))
         {
             problems.accept("a message to " + channel + " was refused: " + error.getMessage());
         }

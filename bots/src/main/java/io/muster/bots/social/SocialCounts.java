@@ -20,6 +20,8 @@ public final class SocialCounts
     public long chatDelivered;
     /** Acknowledged messages that a reader of their channel never received, counted for each reader. */
     public long chatLost;
+    /** Messages that the SDK gave up without a reply. They may still have been delivered. */
+    public long chatTimedOut;
     /** Messages that a reader received again. */
     public long chatDuplicated;
     /** Messages that a reader received after a later message, or with another number than somebody else. */

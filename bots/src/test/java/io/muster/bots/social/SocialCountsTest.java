@@ -25,7 +25,8 @@ class SocialCountsTest
         ann.onMessage(first, 1);
         assertFalse(ann.isComplete());
 
-        channel.onRefused();
+        channel.onRefused(true);
+        assertEquals(1, counts.chatTimedOut);
         assertTrue(ann.isComplete() && late.isComplete());
         ann.conclude();
         late.conclude();

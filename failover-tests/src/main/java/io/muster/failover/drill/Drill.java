@@ -43,7 +43,7 @@ final class Drill
         }
         progress.end();
         new DrillReport(rows).print(System.out);
-        if (rows.stream().anyMatch((row) -> !row.isOk() && !row.isImpossible()))
+        if (rows.stream().anyMatch((row) -> !(row.isOk() && row.isFast()) && !row.isImpossible()))
         {
             return ErrorCode.RESULTS_DIFFER.exitStatus();
         }

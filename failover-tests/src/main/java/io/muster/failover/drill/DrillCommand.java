@@ -39,8 +39,8 @@ import java.util.stream.Collectors;
             " void."
     },
     exitCodeList = {
-        "0:every verdict is ok, or impossible on this machine if --all is given",
-        "1:a verdict is not ok",
+        "0:all verdicts are ok, or the fault is impossible on this machine and --all is given",
+        "1:a verdict on safety or speed is not ok",
         "2:an invalid option",
         "3:the fault is impossible on this machine, or a file cannot be written"
     },

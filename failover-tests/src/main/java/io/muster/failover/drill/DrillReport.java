@@ -13,8 +13,8 @@ import static io.muster.node.text.PlainJson.JSON;
 /** Prints the results of a drill as a table, and as JSON. */
 final class DrillReport
 {
-    private static final String HEAD = "%-25s %8s %15s %14s %13s %13s %12s %6s %10s  %s%n";
-    private static final String LINE = "%-25s %8d %,12d ms %,11d ms %,10d ms %,10d ms %,12d %6d %10d  %s%n";
+    private static final String HEAD = "%-25s %8s %15s %14s %13s %13s %12s %6s %10s  %-6s  %s%n";
+    private static final String LINE = "%-25s %8d %,12d ms %,11d ms %,10d ms %,10d ms %,12d %6d %10d  %-6s  %s%n";
 
     private final List<DrillResult> rows;
 
@@ -27,13 +27,15 @@ final class DrillReport
     {
         out.printf(Locale.ROOT,
             HEAD, "fault", "injected", "control gap p50", "max", "play gap p50", "play gap max", "acknowledged", "lost",
-            "duplicated", "verdict");
+            "duplicated", "speed", "verdict");
         for (final DrillResult row : rows)
         {
             out.printf(Locale.ROOT, LINE, row.fault(), row.injected(), row.controlGapP50Ms(), row.controlGapMaxMs(),
                 row.playGapP50Ms(), row.playGapMaxMs(), row.acknowledged(), row.lost(), row.duplicated(),
-                row.verdict());
+                row.isFast() || row.speed().startsWith("void") ? row.speed().split(":")[0] : "missed", row.verdict());
         }
+        rows.stream().filter((row) -> !row.isFast() && row.details() != null)
+            .forEach((row) -> out.println(row.fault() + ": speed: " + row.speed()));
         rows.stream().filter((row) -> row.slowdown().isMeasured())
             .forEach((row) -> out.println(row.fault() + ": " + row.slowdown().sentence()));
     }
@@ -60,6 +62,7 @@ final class DrillReport
             .put("acknowledged", row.acknowledged())
             .put("lost", row.lost())
             .put("duplicated", row.duplicated())
+            .put("speed", row.speed())
             .put("verdict", row.verdict());
         if (row.slowdown().isMeasured())
         {

@@ -19,7 +19,8 @@ import io.muster.bots.PlayerSimulationResult;
  * @param duplicated      events received twice, and inputs and coins that were applied too often.
  * @param slowdown        round trips before and during a fault that players must not notice.
  * @param details         further keys of this fault; null if it did not run.
- * @param verdict         {@code ok}, or sentences that describe what is wrong.
+ * @param speed           {@code ok}, or sentences about waits that exceeded their bounds. It depends on the machine.
+ * @param verdict         {@code ok}, or sentences about what was lost, doubled or wrong.
  */
 record DrillResult(
     String fault,
@@ -34,6 +35,7 @@ record DrillResult(
     long duplicated,
     Slowdown slowdown,
     ObjectNode details,
+    String speed,
     String verdict)
 {
     private static final String IMPOSSIBLE = "impossible: ";
@@ -41,14 +43,29 @@ record DrillResult(
     /** The result of a fault that this machine cannot inject. */
     static DrillResult impossible(final String fault, final String why)
     {
-        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED, null, IMPOSSIBLE + why);
+        return unmeasured(fault, IMPOSSIBLE + why);
     }
 
     /** The result of a fault that could not be injected, since the cluster did not start. */
     static DrillResult voided(final String fault, final String why)
     {
-        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED, null,
-            "void: " + why.lines().findFirst().orElse(""));
+        return unmeasured(fault, "void: " + why.lines().findFirst().orElse(""));
+    }
+
+    private static DrillResult unmeasured(final String fault, final String verdict)
+    {
+        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED, null, "void", verdict);
+    }
+
+    boolean isFast()
+    {
+        return PlayerSimulationResult.OK.equals(speed);
+    }
+
+    /** Returns both verdicts as one text. */
+    String summary()
+    {
+        return isFast() || details == null ? verdict : (isOk() ? "safe" : verdict) + "; speed: " + speed;
     }
 
     boolean isOk()

@@ -50,6 +50,7 @@ final class FaultRun
     private final ConcurrentRecorder recorder = new ConcurrentRecorder();
     private final ObjectNode details = JsonNodeFactory.instance.objectNode();
     private final List<String> violations = new ArrayList<>();
+    private final List<String> missedBounds = new ArrayList<>();
     /** For each injection, the number of disturbances before it. */
     private final List<Integer> starts = new ArrayList<>();
     private PlayerSimulationThread players;
@@ -121,7 +122,7 @@ final class FaultRun
             fault.setUp(cluster);
             finished = run(cluster);
             recorded = recorder.finish("drill " + fault.name(),
-                LoadSource.of("Fault: " + fault.description() + ".", finished.verdict(), players.result()));
+                LoadSource.of("Fault: " + fault.description() + ".", finished.summary(), players.result()));
             return finished;
         }
         catch (final CodedException ex)
@@ -175,6 +176,7 @@ final class FaultRun
         {
             progress.print("the logs of the nodes for " + fault.name() + " are in " + cluster.keepFiles());
         }
+        missedBounds.addAll(cluster.missedBounds());
         return row(players.result());
     }
 
@@ -317,11 +319,15 @@ final class FaultRun
             players.inputLatency(FaultPhase.BEFORE), players.inputLatency(FaultPhase.DURING)) : Slowdown.NOT_MEASURED;
         if (fault.isCompared())
         {
-            slowdown.violation().ifPresent(violations::add);
+            slowdown.violation().ifPresent(missedBounds::add);
         }
         if (fault.inputWaitMsMax() != 0)
         {
             checkInputWait();
+        }
+        if (result.social() != null && result.social().chatTimedOut > 0)
+        {
+            missedBounds.add(result.social().chatTimedOut + " chat messages timed out");
         }
         final long[] gaps = gapsOfInjections(players.controlGapsMs());
         final long[] playGaps = gapsOfInjections(players.playGapsMs());
@@ -338,7 +344,13 @@ final class FaultRun
             result.duplicated(),
             slowdown,
             details,
-            violations.isEmpty() ? PlayerSimulationResult.OK : String.join("; ", violations));
+            verdictOf(missedBounds),
+            verdictOf(violations));
+    }
+
+    private static String verdictOf(final List<String> sentences)
+    {
+        return sentences.isEmpty() ? PlayerSimulationResult.OK : String.join("; ", sentences);
     }
 
     private void checkInputWait()
@@ -347,10 +359,13 @@ final class FaultRun
         final long inputs = players.inputLatency(FaultPhase.DURING).inputs();
         details.put("inputWaitMaxMs", waitMs);
         progress.print("the longest wait among " + inputs + " inputs was " + waitMs + " ms");
-        if (inputs == 0 || waitMs > fault.inputWaitMsMax())
+        if (inputs == 0)
         {
-            violations.add(inputs == 0 ? "void: no input was measured" :
-                "an input waited for " + waitMs + " ms, more than " + fault.inputWaitMsMax());
+            violations.add("void: no input was measured");
+        }
+        else if (waitMs > fault.inputWaitMsMax())
+        {
+            missedBounds.add("an input waited for " + waitMs + " ms, more than " + fault.inputWaitMsMax());
         }
     }
 

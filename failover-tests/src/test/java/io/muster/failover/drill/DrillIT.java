@@ -2,7 +2,6 @@ package io.muster.failover.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.Muster;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
@@ -26,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Runs the drill in a process of its own, with one injection per fault. The timeout of a test leaves room for a slow
- * drill that still makes progress.
+ * drill that still makes progress. The verdict on speed counts only with {@code -Didle}.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("drills")
@@ -268,15 +267,7 @@ class DrillIT
     @Test
     void shouldLoseNothingThroughHostileDatagrams() throws Exception
     {
-        assertNothingIsLost(withoutSpeed(drill("hostile-datagrams")));
-    }
-
-    /** Other work on the machine decides the round trips, so a test cannot judge them. */
-    private static JsonNode withoutSpeed(final JsonNode row)
-    {
-        final String rest = row.path("verdict").asText()
-            .replaceAll("(; )?(the slowest hundredth of|void: [^;]*) inputs took [^;]*", "");
-        return ((ObjectNode)row).put("verdict", rest.isEmpty() ? "ok" : rest);
+        assertNothingIsLost(drill("hostile-datagrams"));
     }
 
     @Test
@@ -297,6 +288,10 @@ class DrillIT
         assertEquals(0, row.path("lost").asInt(), row::toPrettyString);
         assertEquals(0, row.path("duplicated").asInt(), row::toPrettyString);
         assertTrue(row.path("injected").asInt() == 1 && row.path("acknowledged").asInt() > 0, row::toPrettyString);
+        if (Boolean.getBoolean("idle"))
+        {
+            assertEquals("ok", row.path("speed").asText(), row::toPrettyString);
+        }
     }
 
     /** Runs the drill with one injection. Its output is in the message of a failed assertion. */

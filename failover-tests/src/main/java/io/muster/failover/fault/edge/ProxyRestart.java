@@ -22,6 +22,7 @@ public final class ProxyRestart implements Fault
 {
     private static final long CUT_MS = 500;
     private static final long RETURN_MAX_MS = 10_000;
+    private static final long PATIENCE_MS = 60_000;
     /** Time for the acknowledgements of inputs that were sent before. */
     private static final long SETTLE_MS = 500;
     private static final long PLAY_MS = 5_000;
@@ -76,11 +77,15 @@ public final class ProxyRestart implements Fault
         Await.delay(CUT_MS);
         proxy.open();
         final long openNs = System.nanoTime();
-        if (!Await.within(RETURN_MAX_MS, () -> users(cluster) >= users))
+        if (!Await.within(PATIENCE_MS, () -> users(cluster) >= users))
         {
             cluster.addViolation("only " + users(cluster) + " of " + users + " players returned");
         }
         final long returnMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - openNs);
+        if (returnMs > RETURN_MAX_MS)
+        {
+            cluster.addMissedBound("the players needed " + returnMs + " ms to return");
+        }
         Await.delay(SETTLE_MS);
         cluster.startPhase(FaultPhase.DURING);
         Await.delay(PLAY_MS);

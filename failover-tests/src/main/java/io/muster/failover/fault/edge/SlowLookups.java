@@ -81,12 +81,15 @@ public final class SlowLookups implements Fault
             final long startNs = System.nanoTime();
             final LocalNode next = cluster.awaitLeaderAmong(survivors);
             final long position = cluster.counter(next, NodeStatus.POSITION);
-            Await.within(EFFECT_MS, () -> cluster.counter(next, NodeStatus.POSITION) > position);
+            if (!Await.within(EFFECT_MS, () -> cluster.counter(next, NodeStatus.POSITION) > position))
+            {
+                cluster.addViolation(next + " leads, and commits nothing");
+            }
             final long failoverMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
             final String sentence = next + " led and committed after " + failoverMs + " ms";
             if (failoverMs > FAILOVER_MS_MAX)
             {
-                cluster.addViolation(sentence + ", but the limit is " + FAILOVER_MS_MAX + " ms");
+                cluster.addMissedBound(sentence + ", but the limit is " + FAILOVER_MS_MAX + " ms");
             }
             Await.delay(DOWN_MS);
             cluster.processes().nodes().stream().filter((node) -> node != leader && !node.isAlive())

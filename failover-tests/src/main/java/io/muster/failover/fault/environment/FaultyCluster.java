@@ -39,6 +39,7 @@ public final class FaultyCluster implements AutoCloseable
     private final Runnable onFault;
     private final Consumer<FaultPhase> onPhase;
     private final List<String> violations = new CopyOnWriteArrayList<>();
+    private final List<String> missedBounds = new CopyOnWriteArrayList<>();
 
     /**
      * @param servers  processes of {@code muster serve} that run all nodes; 0 for separate nodes.
@@ -227,6 +228,17 @@ public final class FaultyCluster implements AutoCloseable
     public List<String> violations()
     {
         return violations;
+    }
+
+    /** Records that something took too long, which other work on the machine can cause. */
+    public void addMissedBound(final String sentence)
+    {
+        missedBounds.add(sentence);
+    }
+
+    public List<String> missedBounds()
+    {
+        return missedBounds;
     }
 
     /** Announces a change that players may notice. */

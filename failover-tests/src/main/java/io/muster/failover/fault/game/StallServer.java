@@ -107,6 +107,7 @@ public final class StallServer implements StoreFault
     {
         StoreFault.super.preparePlayers(players);
         players.isSocial = true;
+        players.mayTimeOutCalls = true;
         players.graceNs = PATIENCE_NS;
         players.timeoutNs = PATIENCE_NS;
     }

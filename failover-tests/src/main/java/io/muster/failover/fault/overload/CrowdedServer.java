@@ -117,11 +117,17 @@ public final class CrowdedServer implements Fault
             .put("afterwardsP99Ms", p99Ms(later, FaultPhase.BEFORE));
         for (final String phase : List.of("overload", "afterwards"))
         {
-            require(cluster, figures.get(phase + "P99Ms").asDouble() <= 2 * usualMs, String.format(Locale.ROOT,
-                "the slowest hundredth of inputs took %.0f ms instead of %.0f ms (%s)",
-                figures.get(phase + "P99Ms").asDouble(), usualMs, phase));
+            final double p99Ms = figures.get(phase + "P99Ms").asDouble();
+            if (p99Ms > 2 * usualMs)
+            {
+                cluster.addMissedBound(String.format(Locale.ROOT,
+                    "the slowest hundredth of inputs took %.0f ms instead of %.0f ms (%s)", p99Ms, usualMs, phase));
+            }
         }
-        require(cluster, cluster.counter(session, WAITS) == waits, "newcomers still wait after the overload");
+        if (cluster.counter(session, WAITS) != waits)
+        {
+            cluster.addMissedBound("newcomers still wait after the overload");
+        }
         require(cluster, cluster.counter(cluster.awaitLeader(), NodeStatus.TERM) == term, "the leader was lost");
         return String.format(Locale.ROOT, "%,d of %,d players had seats; p99 of inputs: %.0f ms, then %.0f ms, and " +
             "%.0f ms afterwards", seated, offered, usualMs, figures.get("overloadP99Ms").asDouble(),

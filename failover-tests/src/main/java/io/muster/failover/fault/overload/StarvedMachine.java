@@ -52,7 +52,7 @@ public final class StarvedMachine implements Fault
         cluster.restart(leader);
         if (terms > TERMS_MAX)
         {
-            cluster.addViolation("the masters needed " + terms + " terms");
+            cluster.addMissedBound("the masters needed " + terms + " terms");
         }
         return leader + " killed; terms until a leader lasted: " + terms;
     }

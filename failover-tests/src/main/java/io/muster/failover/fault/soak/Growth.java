@@ -11,8 +11,8 @@ final class Growth
 
     private static final int QUARTERS = 4;
     private static final double RISE_MAX = 1.5;
-    /** A steady leak that exceeds the other limit adds a fifth in the last quarter. */
-    private static final double LAST_RISE_MAX = 1.05;
+    /** A steady leak that exceeds the other limit adds at least a fifth in each quarter. */
+    private static final double QUARTER_RISE_MAX = 1.05;
     /** A low percentile leaves out garbage, and what a fault takes for a moment. */
     private static final int LOW_ONE_IN = 5;
 
@@ -37,12 +37,15 @@ final class Growth
         return levels;
     }
 
-    /** True if the level rises in each quarter, and by more than half from the second quarter to the last. */
+    /**
+     * True if the level rises in each quarter, and by more than half from the second quarter to the last. One step,
+     * such as a new segment of a log, is no trend.
+     */
     boolean isUnbounded()
     {
         final List<Double> levels = levels();
         return samples.size() >= SAMPLES_MIN && levels.get(3) > RISE_MAX * levels.get(1) &&
-            levels.get(3) > LAST_RISE_MAX * levels.get(2) && levels.get(2) > levels.get(1) &&
+            levels.get(3) > QUARTER_RISE_MAX * levels.get(2) && levels.get(2) > QUARTER_RISE_MAX * levels.get(1) &&
             levels.get(1) > levels.get(0);
     }
 }

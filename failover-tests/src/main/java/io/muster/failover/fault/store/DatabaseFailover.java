@@ -75,11 +75,14 @@ public final class DatabaseFailover implements StoreFault
         final boolean wasAway = sumOf(cluster, "store_away") > 0 && sumOf(cluster, "accounts_away") > 0;
         standby.promote();
         final long promotedNs = System.nanoTime();
-        Await.within(NOTICE_MS, () -> logsIn(cluster));
+        if (!Await.within(NOTICE_MS, () -> logsIn(cluster)))
+        {
+            cluster.addViolation("nobody can log in after the promotion");
+        }
         final long loginMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - promotedNs);
         if (loginMs > LOGIN_MS_MAX)
         {
-            cluster.addViolation("logins failed for " + loginMs + " ms after the promotion");
+            cluster.addMissedBound("logins failed for " + loginMs + " ms after the promotion");
         }
         awaitReturn(cluster);
 

@@ -44,6 +44,14 @@ class SoakPartsTest
         assertFalse(isUnbounded((second) -> Math.min(second, 260) + second / 100.0));
     }
 
+    @Test
+    void shouldTakeNoSingleSegmentForATrend()
+    {
+        IntStream.range(0, 4 * Growth.SAMPLES_MIN).forEach((added) -> assertFalse(
+            isUnbounded((second) -> 1_000 + second / 10.0 + (second < added ? 0 : 8_000)), () -> "at " + added));
+        assertTrue(isUnbounded((second) -> 8_000 * (1 + second / 100)));
+    }
+
     private List<List<SoakSchedule.Entry>> rounds(final long seed)
     {
         return Stream.generate(new SoakSchedule(all, seed)::nextRound).limit(100).toList();
