@@ -808,6 +808,7 @@
             </activation>
             <properties>
                 <long.groups>${long}</long.groups>
+                <long.resume>false</long.resume>
             </properties>
             <build>
                 <plugins>
@@ -828,6 +829,7 @@
                                     <goal>run</goal>
                                 </goals>
                                 <configuration>
+                                    <skip>${long.resume}</skip>
                                     <target>
                                         <delete dir="${project.build.directory}/failsafe-reports"/>
                                     </target>

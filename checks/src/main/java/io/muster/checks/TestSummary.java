@@ -4,6 +4,8 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -13,13 +15,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
 
 /** The summary of the reports of Surefire or Failsafe in all modules, which {@code .ci/run} prints. */
 public final class TestSummary
@@ -35,14 +37,23 @@ public final class TestSummary
     private final List<String> repeated = new ArrayList<>();
     private final List<String> failed = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
+    /** The report of a class is written after those of its nested classes. */
+    private final Set<String> endedClasses = new TreeSet<>();
+    private final Set<String> unprovenClasses = new TreeSet<>();
 
     /**
      * Prints the summary of the repository in the working directory. Ends with status 1 if the tests did not pass.
      *
      * @param arguments the name of the report folders; and, to refuse other skips, a file of tests that may be skipped.
+     *                  With {@code --passed} before that name, it prints only the classes that need no other run.
      */
     public static void main(final String[] arguments) throws IOException
     {
+        if (arguments[0].equals("--passed"))
+        {
+            new TestSummary(Path.of("."), arguments[1]).passedClasses().forEach(System.out::println);
+            return;
+        }
         final TestSummary summary = new TestSummary(Path.of("."), arguments[0]);
         final Predicate<String> maySkip = arguments.length > 1 ? listedIn(Path.of(arguments[1])) : (test) -> true;
         System.exit(summary.print(System.out, maySkip) ? 0 : 1);
@@ -84,6 +95,8 @@ public final class TestSummary
     {
         final String className = suite.getAttribute("name").replaceFirst("\\$.*", "");
         secondsByClass.merge(className, Double.valueOf(suite.getAttribute("time")), Math::max);
+        endedClasses.add(suite.getAttribute("name"));
+        final int problems = failed.size() + skipped.size();
         for (final Element test : children(suite, "testcase"))
         {
             final String name = test.getAttribute("classname").replaceFirst(".*\\.", "") + '.' +
@@ -110,6 +123,17 @@ public final class TestSummary
                 passed.add(name);
             }
         }
+        if (failed.size() + skipped.size() > problems)
+        {
+            unprovenClasses.add(className);
+        }
+    }
+
+    /** Returns the classes that have ended without a failure or a skip, as patterns for Failsafe. */
+    List<String> passedClasses()
+    {
+        return endedClasses.stream().filter((name) -> !name.contains("$") && !unprovenClasses.contains(name))
+            .map((name) -> name.replace('.', '/') + ".java").toList();
     }
 
     /** A log of CI may keep only its end, so the summary has the start of the message and the project's frames. */

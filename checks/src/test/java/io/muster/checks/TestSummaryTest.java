@@ -69,6 +69,19 @@ class TestSummaryTest
         assertTrue(out.toString().contains("Failed:\n  LossIT.shouldWork(int)[1]\n    no event\n"), out::toString);
     }
 
+    @Test
+    void shouldResumeOnlyAfterClassesThatHaveEndedAndPassed() throws IOException
+    {
+        report("GoodIT", 1, "");
+        report("GoodIT$Inner", 1, "");
+        report("InterruptedIT$Inner", 1, "");
+        report("LossIT", 1, "");
+        report("LossIT$Inner", 1, "<failure>lost 3</failure>");
+        report("DiskIT", 1, "<skipped message='needs root'/>");
+
+        assertEquals(List.of("a/GoodIT.java"), new TestSummary(root, "reports").passedClasses());
+    }
+
     private static String failedRun(final String type, final String trace)
     {
         return "<flakyError type='" + type + "'>\n  <stackTrace>" + trace + "</stackTrace>\n</flakyError>";
