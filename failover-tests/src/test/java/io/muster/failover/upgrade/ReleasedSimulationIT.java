@@ -38,7 +38,7 @@ class ReleasedSimulationIT
     {
         final Path release = MusterBuilds.released(MusterBuilds.LAST_RELEASE).getParent();
         final List<String> command = new ArrayList<>(
-            JvmCommandLine.command(ReleasedSimulation.class, JvmCommandLine.QUICK_START));
+            JvmCommandLine.command(ReleasedSimulation.class, List.of("-XX:+UseSerialGC")));
         final int classPath = command.indexOf("-cp") + 1;
         command.set(classPath, String.join(File.pathSeparator, release + "/console/target/lib/*",
             release + "/replay-tools/target/lib/*", release + "/failover-tests/target/classes",
