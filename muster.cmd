@@ -16,7 +16,7 @@ set "text=%TEMP%\muster-java-%RANDOM%%RANDOM%.txt"
 for /f "usebackq tokens=2,3" %%a in ("%text%") do if "%%a"=="version" set "version=%%~b"
 del "%text%"
 for /f "delims=.-+" %%v in ("%version%") do set "version=%%v"
-if %version% lss 17 goto no_java
+if %version% lss 25 goto no_java
 
 rem An unpacked archive has no sources.
 set "properties=%root%\lib\jvm.properties"
@@ -31,6 +31,8 @@ if not exist "%target%\muster.stamp" goto build
 :build
 echo muster: building (about a minute, and longer while Maven downloads libraries) 1>&2
 if not exist "%target%" mkdir "%target%"
+rem The class path would have the former version of a library beside the new one.
+del /q "%target%\lib\*.jar" "%root%\benchmarks\target\lib\*.jar" 2> nul
 type nul > "%target%\muster.started"
 pushd "%root%"
 call .\mvnw.cmd -q -pl failover-tests -am package -Dmaven.test.skip=true -Dcheckstyle.skip=true -Dsdk.docs.skip=true 1>&2
@@ -42,12 +44,11 @@ move /y "%target%\muster.started" "%target%\muster.stamp" > nul
 :run
 for /f "usebackq tokens=1,* delims==" %%a in ("%properties%") do set "muster.%%a=%%b"
 set "options=%muster.jvm.options% %muster.jvm.options.quick%"
-if %version% geq 24 set "options=%options% %muster.jvm.options.24%"
 "%java%" %options% "-Dmuster.root=%root%" -cp "%class_path%" io.muster.console.Muster %*
 exit /b %ERRORLEVEL%
 
 :no_java
-echo muster: M0211 there is no Java 17 or later in JAVA_HOME or on the PATH; install a JDK 1>&2
+echo muster: M0211 there is no Java 25 or later in JAVA_HOME or on the PATH; install a JDK 1>&2
 exit /b 3
 
 :no_build

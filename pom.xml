@@ -43,7 +43,7 @@
         <typed.processor>io.muster.game.typed.processor.RulesCompiler</typed.processor>
         <!-- The launch scripts skip the sources and the Javadoc of the SDK for Java, which only the archive has. -->
         <sdk.docs.skip>false</sdk.docs.skip>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
@@ -54,99 +54,94 @@
         <!-- Captures of nodes: an append takes half a microsecond, creates no garbage and survives a kill of the process. -->
         <chronicle-queue.version>2026.4</chronicle-queue.version>
         <!-- Modules of Chronicle Queue require different versions; this is the newest. -->
-        <chronicle-core.version>2026.5</chronicle-core.version>
+        <chronicle-core.version>2026.7</chronicle-core.version>
         <!-- Closed captures: a tenth of the processor time of the JDK's Deflater, and smaller files. -->
-        <zstd.version>1.5.7-28</zstd.version>
+        <zstd.version>1.6.0-3</zstd.version>
         <!-- Datagrams between nodes: AES-GCM of BoringSSL without garbage. Netty's copy of BoringSSL offers only TLS. -->
-        <conscrypt.version>2.9.0</conscrypt.version>
+        <conscrypt.version>2.10.0</conscrypt.version>
         <!-- Players' connections: the field's standard event loop, WebSocket and TLS in one. -->
-        <netty.version>4.2.18.Final</netty.version>
+        <netty.version>4.2.22.Final</netty.version>
         <!-- The admin API: routes and checks requests by its OpenAPI document, on the Netty that is here already.
-             Game nodes answer engine servers with its core: HTTP/1.1, HTTP/2 and WebSocket on one port.
-             5.2 needs a later Netty than the session nodes have. -->
-        <vertx.version>5.1.6</vertx.version>
+             Game nodes answer engine servers with its core: HTTP/1.1, HTTP/2 and WebSocket on one port. -->
+        <vertx.version>5.2.3</vertx.version>
         <!-- Charts of the web console: 50 KB, and fast enough to redraw every second. The npm package, from Central. -->
         <uplot.version>1.6.30</uplot.version>
         <!-- Settings files: units, includes, environment substitution, and errors that name file and line. -->
-        <typesafe-config.version>1.4.9</typesafe-config.version>
+        <typesafe-config.version>1.4.10</typesafe-config.version>
         <!-- Command line: help pages, completion, no dependencies. -->
         <picocli.version>4.7.7</picocli.version>
         <!-- Templates of reports and plots: escapes by default, no dependencies. -->
-        <jmustache.version>1.16</jmustache.version>
-        <!-- The prompt of muster replay: history, completion, editing. The bundle of all its modules needs JDK 22. -->
-        <jline.version>4.5.0</jline.version>
-        <!-- Adds the checks that stop an endless step to the classes of games. The JDK has such an API only from 24 on. -->
-        <asm.version>9.10.1</asm.version>
+        <jmustache.version>1.17</jmustache.version>
+        <!-- The prompt of muster replay: history, completion, editing. -->
+        <jline.version>4.7.1</jline.version>
+        <!-- Adds the checks that stop an endless step to the classes of games. Unlike the JDK's API, it reads later classes. -->
+        <asm.version>9.11.1</asm.version>
         <!-- Tests only: the usual physics library of Java, whose world must survive a snapshot. -->
-        <dyn4j.version>5.0.2</dyn4j.version>
+        <dyn4j.version>6.0.0</dyn4j.version>
         <!-- Latency percentiles without allocation. -->
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <!-- The error function, exact in its tails, for team ratings. -->
-        <commons-numbers.version>1.2</commons-numbers.version>
+        <commons-numbers.version>1.3</commons-numbers.version>
         <!-- Logs of nodes as text or JSON. The Disruptor is the queue that keeps a slow reader from blocking an agent. -->
         <log4j.version>2.26.1</log4j.version>
         <disruptor.version>4.0.0</disruptor.version>
         <!-- JSON reports and the nodes' status pages. -->
-        <jackson.version>2.22.4</jackson.version>
+        <jackson.version>2.23.1</jackson.version>
         <!-- The default store. SQLite before 3.51.3 can lose commits when two processes checkpoint one file. -->
-        <sqlite.version>3.54.1.0</sqlite.version>
+        <sqlite.version>3.55.0.0</sqlite.version>
         <!-- The store on PostgreSQL: its own driver, and the usual pool, which replaces broken connections. -->
         <postgresql.version>42.7.15</postgresql.version>
         <hikari.version>7.1.0</hikari.version>
         <!-- The store on Couchbase: its own SDK, and for tests its own mock of a server. -->
-        <couchbase.version>3.12.1</couchbase.version>
+        <couchbase.version>3.13.1</couchbase.version>
         <couchbase-mock.version>1.5.27</couchbase-mock.version>
         <!-- Argon2id for passwords, without native code, and the formats of keys that the JDK does not read. -->
         <bouncycastle.version>1.87</bouncycastle.version>
         <!-- The certificate of a server by ACME. The compiler needs the annotations that the library's classes have. -->
         <acme4j.version>4.0.0</acme4j.version>
-        <spotbugs-annotations.version>4.9.8</spotbugs-annotations.version>
+        <spotbugs-annotations.version>4.10.5</spotbugs-annotations.version>
         <!-- Google's decoder in plain Java. A server compares each file in Brotli with its original. -->
         <brotli.version>0.1.2</brotli.version>
         <!-- Checks JWTs, and fetches, caches and rotates the keys of their issuers. -->
-        <nimbus.version>10.10</nimbus.version>
+        <nimbus.version>10.11.2</nimbus.version>
         <!-- Mail to players: the reference implementation of Jakarta Mail, and for tests a server of SMTP. -->
         <angus-mail.version>2.0.5</angus-mail.version>
-        <greenmail.version>2.1.13</greenmail.version>
+        <greenmail.version>2.1.19</greenmail.version>
         <!-- The sink for Kinesis, and backups in S3: the SDK of AWS, with the HTTP client that needs only the JDK. -->
-        <aws.version>2.59.7</aws.version>
+        <aws.version>2.61.10</aws.version>
         <!-- Benchmarks only: the client that Redis maintains. The server is a package of the operating system. -->
         <jedis.version>8.0.2</jedis.version>
         <!-- Jedis and Chronicle log through SLF4J, which warns at each start if there is no logger. ArchUnit's version. -->
-        <slf4j.version>2.0.18</slf4j.version>
+        <slf4j.version>2.0.20</slf4j.version>
         <!-- Tests. Playwright controls the Chromium of the operating system. -->
-        <playwright.version>1.62.0</playwright.version>
+        <playwright.version>1.66.1</playwright.version>
         <!-- Checks the accessibility of the web console. -->
         <axe.version>4.11.3</axe.version>
         <!-- A test generates a client of the admin API with it, as a studio would. That client has the annotations. -->
-        <openapi-generator.version>7.27.0</openapi-generator.version>
+        <openapi-generator.version>7.29.0</openapi-generator.version>
         <jakarta-annotation.version>3.0.0</jakarta-annotation.version>
         <junit.version>5.14.4</junit.version>
-        <archunit.version>1.5.0</archunit.version>
+        <archunit.version>1.5.1</archunit.version>
         <!-- Classes generated from the API of Kubernetes, against which tests check the manifests. -->
-        <fabric8.version>7.8.0</fabric8.version>
+        <fabric8.version>8.0.0</fabric8.version>
         <!-- The Kotlin of `muster new`. -->
-        <kotlin.version>2.3.21</kotlin.version>
+        <kotlin.version>2.5.0</kotlin.version>
         <!-- These plugins are also part of the projects that ./muster new creates. -->
         <maven.resources.version>3.5.0</maven.resources.version>
-        <maven.compiler.version>3.15.0</maven.compiler.version>
-        <maven.surefire.version>3.5.6</maven.surefire.version>
-        <maven.jar.version>3.5.0</maven.jar.version>
+        <maven.compiler.version>3.16.0</maven.compiler.version>
+        <maven.surefire.version>3.7.0</maven.surefire.version>
+        <maven.jar.version>3.5.1</maven.jar.version>
         <maven.shade.version>3.6.2</maven.shade.version>
-        <!-- Checkstyle 13 and later need JDK 21; the build must run on 17. -->
-        <checkstyle.version>12.3.1</checkstyle.version>
+        <checkstyle.version>14.6.0</checkstyle.version>
         <!-- A commit all of whose files pass Checkstyle. Move it on when the linter gets slow: see checks/pom.xml. -->
         <lint.since>92ab0af9</lint.since>
 
         <!--
             The only definition of the flags that every JVM of Muster needs. Tests get them by argLine below; ./muster and
             the nodes get them by a file that the build of operations generates from here. Aeron needs the first two (Agrona's Unsafe, the
-            archive's CRC-32C), Chronicle Queue the next two (it maps files); from JDK 24 on Netty and Agrona need the
-            others to be quiet.
+            archive's CRC-32C), Chronicle Queue the next two (it maps files); Netty and Agrona need the others to be quiet.
         -->
-        <jvm.options>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/java.util.zip=ALL-UNNAMED --add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</jvm.options>
-        <jvm.options.24>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.options.24>
-        <jvm.options.here/>
+        <jvm.options>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/java.util.zip=ALL-UNNAMED --add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.options>
         <!--
             Flags of commands and local nodes, which share a few cores. Only the C1 compiler: it finishes within
             seconds, while C2 would occupy the cores for half a minute. The serial collector: the others start threads.
@@ -263,6 +258,13 @@
                 <groupId>io.vertx</groupId>
                 <artifactId>vertx-core</artifactId>
                 <version>${vertx.version}</version>
+                <exclusions>
+                    <!-- Vert.x takes Jackson 3 only where it finds no Jackson 2. -->
+                    <exclusion>
+                        <groupId>tools.jackson.core</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>io.vertx</groupId>
@@ -600,11 +602,11 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-install-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-resources-plugin</artifactId>
@@ -626,7 +628,7 @@
                     <version>${maven.surefire.version}</version>
                     <configuration>
                         <forkCount>${test.processes}</forkCount>
-                        <argLine>${jvm.options} ${jvm.options.here} ${test.jvm.options}</argLine>
+                        <argLine>${jvm.options} ${test.jvm.options}</argLine>
                         <!-- The same on every machine. -->
                         <runOrder>reversealphabetical</runOrder>
                         <trimStackTrace>false</trimStackTrace>
@@ -660,17 +662,17 @@
                 <plugin>
                     <!-- This plugin and the next document the game API for the editors of authors. -->
                     <artifactId>maven-source-plugin</artifactId>
-                    <version>3.4.0</version>
+                    <version>3.5.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-javadoc-plugin</artifactId>
                     <version>3.12.0</version>
                 </plugin>
                 <plugin>
-                    <!-- Writes the poms of the game API and the SDK without this parent. Later versions need a later Maven. -->
+                    <!-- Writes the poms of the game API and the SDK without this parent. -->
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>flatten-maven-plugin</artifactId>
-                    <version>1.8.0</version>
+                    <version>1.10.2</version>
                     <executions>
                         <execution>
                             <phase>prepare-package</phase>
@@ -687,7 +689,7 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
-                    <version>3.9.0</version>
+                    <version>3.11.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-assembly-plugin</artifactId>
@@ -706,7 +708,7 @@
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>build-helper-maven-plugin</artifactId>
-                    <version>3.6.1</version>
+                    <version>3.9.1</version>
                     <executions>
                         <execution>
                             <!--
@@ -758,7 +760,7 @@
             </plugin>
             <plugin>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>3.6.2</version>
+                <version>3.8.0</version>
                 <executions>
                     <execution>
                         <id>enforce</id>
@@ -768,8 +770,11 @@
                         <configuration>
                             <rules>
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
+                                    <version>[25,)</version>
                                 </requireJavaVersion>
+                                <requireMavenVersion>
+                                    <version>[3.10,)</version>
+                                </requireMavenVersion>
                                 <dependencyConvergence/>
                                 <requireUpperBoundDeps/>
                                 <bannedDependencies>
@@ -789,15 +794,6 @@
     </build>
 
     <profiles>
-        <profile>
-            <id>jdk-24-and-later</id>
-            <activation>
-                <jdk>[24,)</jdk>
-            </activation>
-            <properties>
-                <jvm.options.here>${jvm.options.24}</jvm.options.here>
-            </properties>
-        </profile>
         <profile>
             <!-- -Dlong=GROUP runs the classes with that tag, one at a time, instead of the other tests. -->
             <id>long</id>
@@ -844,7 +840,7 @@
                             <groups>${long.groups}</groups>
                             <includes>**/*IT.java, **/*Test.java</includes>
                             <excludes>io/muster/suite/*, **/*$*</excludes>
-                            <argLine>${jvm.options} ${jvm.options.here} ${long.jvm.options} -Dbroad=true</argLine>
+                            <argLine>${jvm.options} ${long.jvm.options} -Dbroad=true</argLine>
                             <runOrder>alphabetical</runOrder>
                             <trimStackTrace>false</trimStackTrace>
                             <classesDirectory>${project.build.outputDirectory}</classesDirectory>

@@ -29,7 +29,7 @@
         <!-- Our own generator: frame checks, printers, the sentences of refusals, and the requests of the Java SDK. -->
         <mkdir dir="${generator.classes}"/>
         <javac srcdir="${basedir}/src/generator/java" destdir="${generator.classes}" classpath="${sbe.classpath}"
-               release="17" encoding="UTF-8" includeantruntime="false"/>
+               release="${maven.compiler.release}" encoding="UTF-8" includeantruntime="false"/>
         <java classname="io.muster.codecs.generator.FrameGenerator" fork="true" failonerror="true"
               classpath="${generator.classes}:${sbe.classpath}">
             <jvmarg line="--add-opens java.base/jdk.internal.misc=ALL-UNNAMED ${jvm.options.quick}"/>

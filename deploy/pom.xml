@@ -102,7 +102,7 @@
                             <target>
                                 <java classname="io.muster.master.MasterMemory" classpathref="maven.runtime.classpath"
                                       fork="true" failonerror="true">
-                                    <jvmarg line="${jvm.options} ${jvm.options.here} ${jvm.options.quick}"/>
+                                    <jvmarg line="${jvm.options} ${jvm.options.quick}"/>
                                     <arg file="${project.build.directory}/memory-flag"/>
                                 </java>
                                 <loadfile property="memoryFlag" srcFile="${project.build.directory}/memory-flag"/>

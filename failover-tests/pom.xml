@@ -212,7 +212,7 @@
                                         <delete dir="${class.cache}"/>
                                         <java classname="io.muster.console.Muster" classpathref="maven.test.classpath"
                                               fork="true" failonerror="true">
-                                            <jvmarg line="${jvm.options} ${jvm.options.here} ${jvm.options.quick}"/>
+                                            <jvmarg line="${jvm.options} ${jvm.options.quick}"/>
                                             <sysproperty key="muster.classCache" value="${class.cache}"/>
                                             <arg value="cache-classes"/>
                                         </java>

@@ -1,13 +1,13 @@
 # One image for all kinds of processes. Build it in the unpacked archive: docker build -t muster:local .
 # Its command is a kind of process, or `serve` for a whole server.
-FROM debian:12-slim
+FROM debian:13-slim
 
 LABEL org.opencontainers.image.title="Muster" org.opencontainers.image.licenses="Apache-2.0"
 
 # Health checks need curl, and muster-secrets needs openssl. The JRE links its manual pages, which slim images lack.
 RUN mkdir -p /usr/share/man/man1 \
     && apt-get update \
-    && apt-get install -y --no-install-recommends curl openjdk-17-jre-headless openssl \
+    && apt-get install -y --no-install-recommends curl openjdk-25-jre-headless openssl \
     && rm -rf /var/lib/apt/lists/*
 
 # A new volume gets the owner of the directory at which it is mounted.

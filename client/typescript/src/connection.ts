@@ -140,7 +140,7 @@ export class Connection {
     /** A socket may close long before its event, and a browser reports each later write as an error. */
     #write(socket: WebSocket | undefined, frame: Uint8Array): void {
         if (socket?.readyState === this.#Socket.OPEN) {
-            socket.send(frame);
+            socket.send(frame as Uint8Array<ArrayBuffer>);
         }
     }
 

@@ -131,7 +131,7 @@ export class Regions {
         const send = (): void => {
             clearTimeout(timer);
             [timer, sentMs] = [setTimeout(end, STEP_MS), performance.now()];
-            socket?.send(encode('PlayerHeartbeat', { clientNs: 1 }));
+            socket?.send(encode('PlayerHeartbeat', { clientNs: 1 }) as Uint8Array<ArrayBuffer>);
         };
         const onmessage = (event: MessageEvent<ArrayBuffer>): void => {
             const message = decode(new Uint8Array(event.data));

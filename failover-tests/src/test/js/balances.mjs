@@ -2,7 +2,6 @@
 //
 //     node balances.mjs <muster.xml> <ws://host:port/play of a session node> <secret of the device>
 //
-// WebSocket needs Node.js 22, or 20 with --experimental-websocket.
 
 import { readFileSync } from 'node:fs';
 import { Player } from '../../../../client/src/main/js/player.mjs';

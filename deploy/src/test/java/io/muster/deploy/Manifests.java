@@ -1,8 +1,5 @@
 package io.muster.deploy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -14,6 +11,12 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClass;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +28,8 @@ final class Manifests
     private static final List<Class<? extends HasMetadata>> TYPES = List.of(Namespace.class, ConfigMap.class,
         PriorityClass.class, Service.class, StatefulSet.class, PodDisruptionBudget.class, NetworkPolicy.class,
         CronJob.class, PersistentVolumeClaim.class);
-    private static final ObjectMapper MAPPER = new ObjectMapper().setAnnotationIntrospector(new KnownFieldsOnly());
+    private static final ObjectMapper MAPPER = JsonMapper.builder().annotationIntrospector(new KnownFieldsOnly())
+        .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
     private final List<HasMetadata> objects = new ArrayList<>();
 
@@ -35,7 +39,7 @@ final class Manifests
         private static final long serialVersionUID = 1;
 
         @Override
-        public Boolean hasAnySetter(final Annotated member)
+        public Boolean hasAnySetter(final MapperConfig<?> config, final Annotated member)
         {
             return false;
         }

@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A Debian with systemd in a container, which has a network of its own and forgets its changes. It needs root. */
 final class SystemdMachine implements AutoCloseable
 {
-    /** The files of Debian 12, with systemd, Java and OpenSSL. */
+    /** The files of Debian 13, with systemd, Java and OpenSSL. */
     private static final Path DEBIAN = Path.of(System.getenv().getOrDefault("MUSTER_TEST_DEBIAN", "/var/lib/machines"));
     private static final int WAIT_S = 240;
 

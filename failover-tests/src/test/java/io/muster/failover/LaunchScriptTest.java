@@ -88,6 +88,20 @@ class LaunchScriptTest
         assertEquals("muster: M0211 JAVA_HOME is /nowhere, and no bin/java is there\n", run.err());
     }
 
+    @Test
+    void shouldRefuseAnOlderJava() throws IOException
+    {
+        final Path java = Files.createFile(Files.createDirectories(folder.resolve("jdk/bin")).resolve("java"));
+        assertTrue(java.toFile().setExecutable(true));
+        Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"21.0.4\"\n");
+
+        final MusterProcess run =
+            run("env", "JAVA_HOME=" + folder.resolve("jdk"), copy.resolve("muster").toString(), "--version");
+
+        assertEquals(3, run.exitStatus(), run::text);
+        assertEquals("muster: M0211 " + java + " is Java 21; Muster needs 25 or later\n", run.err());
+    }
+
     @ParameterizedTest
     @MethodSource("modules")
     void shouldBuildWhenASourceIsNewer(final String module) throws IOException
@@ -100,6 +114,17 @@ class LaunchScriptTest
         final MusterProcess run = run(copy.resolve("muster").toString(), "--version");
 
         assertTrue(run.err().contains("no build here\n"), () -> "is_built of ./muster ignores the module " + module);
+    }
+
+    @Test
+    void shouldDropTheLibrariesOfAnEarlierPom() throws IOException
+    {
+        breakTheBuild();
+        Files.setLastModifiedTime(copy.resolve("console/target/muster.stamp"), FileTime.fromMillis(0));
+
+        run(copy.resolve("muster").toString(), "--version");
+
+        assertTrue(Files.notExists(copy.resolve(LIBRARIES)));
     }
 
     @Test

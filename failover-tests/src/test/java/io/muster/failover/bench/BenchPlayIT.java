@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 class BenchPlayIT
 {
     private static final int ENDS_S = 400;
-    private static final String NODE = System.getenv().getOrDefault("BENCH_NODE", "node");
+    private static final String NODE = "node";
 
     @TempDir
     private Path folder;

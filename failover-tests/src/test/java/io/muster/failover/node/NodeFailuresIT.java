@@ -88,7 +88,7 @@ class NodeFailuresIT
         MusterProcess.assumeInstalled("node");
         final String url = urlOf(processes.node(ProcessKind.SESSION, 1).spec());
         final LocalNode second = processes.node(ProcessKind.SESSION, 2);
-        final MusterProcess player = MusterProcess.start(folder, List.of("node", "--experimental-websocket",
+        final MusterProcess player = MusterProcess.start(folder, List.of("node",
             System.getProperty("muster.root") + "/client/typescript/test/node-urls.mjs", urlOf(second.spec())));
         Await.until(60, player::text, () -> player.out().contains("nodes: " + url + " " + url + "."));
 

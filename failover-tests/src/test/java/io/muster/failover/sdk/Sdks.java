@@ -86,7 +86,7 @@ public final class Sdks
 
     private Driver typeScript(final String url)
     {
-        return new ProcessDriver("ts", new ProcessBuilder("node", "--experimental-websocket", "--no-warnings",
+        return new ProcessDriver("ts", new ProcessBuilder("node", "--no-warnings",
             app().resolve("node-driver.mjs").toString(), url));
     }
 

@@ -155,7 +155,7 @@ class AccountsAndStoreTest
         final Path root = Path.of(System.getProperty("muster.root"));
         final NodeSpec node = operator.cluster().nodes(ProcessKind.SESSION).get(0).spec();
 
-        final MusterProcess script = MusterProcess.start(folder, List.of("node", "--experimental-websocket",
+        final MusterProcess script = MusterProcess.start(folder, List.of("node",
             root.resolve("failover-tests/src/test/js/balances.mjs").toString(),
             root.resolve("codecs/src/main/sbe/muster.xml").toString(),
             "ws://" + node.host() + ":" + node.webSocketPort() + "/play", secret)).awaitEnd(60);

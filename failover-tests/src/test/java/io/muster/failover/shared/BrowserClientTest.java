@@ -49,7 +49,7 @@ class BrowserClientTest
         final Path keyStore = folder.resolve("proxy.p12");
         final MusterProcess script = MusterProcess.start(folder, List.of(
             "env", "NODE_EXTRA_CA_CERTS=" + createCertificate(keyStore),
-            "node", "--experimental-websocket", "--test-reporter=tap",
+            "node", "--test-reporter=tap",
             SCRIPTS.resolve("client-on-cluster.mjs").toString(),
             "ws://" + node.host() + ":" + node.webSocketPort() + "/", keyStore.toString()));
         NodeScripts.serve(script, cluster.operator);

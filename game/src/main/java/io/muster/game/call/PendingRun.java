@@ -153,7 +153,7 @@ final class PendingRun
     {
         final Thread.State state = thread.getState();
         return (state == Thread.State.RUNNABLE || state == Thread.State.BLOCKED) &&
-            THREADS.getThreadCpuTime(thread.getId()) - startProcessorNs < ServiceTools.RUN_NS_MAX;
+            THREADS.getThreadCpuTime(thread.threadId()) - startProcessorNs < ServiceTools.RUN_NS_MAX;
     }
 
     /** True if the run has failed for its time, its memory or an exit. */

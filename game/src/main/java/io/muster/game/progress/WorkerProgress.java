@@ -91,7 +91,7 @@ public final class WorkerProgress
         final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         final long beforeNs = processorNs;
         final long classesBefore = classCount;
-        processorNs = threads.getThreadCpuTime(worker.getId());
+        processorNs = threads.getThreadCpuTime(worker.threadId());
         classCount = loadedClasses.getAsLong();
         final long ranNs = Math.max(0, Math.min(intervalNs, processorNs - beforeNs));
         final boolean areClassesNew = classCount > classesBefore;
@@ -100,7 +100,7 @@ public final class WorkerProgress
             return ranNs;
         }
 
-        final ThreadInfo info = threads.getThreadInfo(worker.getId(), FRAMES_MAX);
+        final ThreadInfo info = threads.getThreadInfo(worker.threadId(), FRAMES_MAX);
         if (info == null)
         {
             return intervalNs;

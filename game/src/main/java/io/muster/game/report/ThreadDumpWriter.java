@@ -47,7 +47,7 @@ final class ThreadDumpWriter
         {
             final Map<String, String> stacks = new TreeMap<>();
             Thread.getAllStackTraces().forEach((thread, stack) -> stacks.put(
-                (thread.getName().equals(firstThread) ? "0 " : "1 ") + thread.getName() + " " + thread.getId(),
+                (thread.getName().equals(firstThread) ? "0 " : "1 ") + thread.getName() + " " + thread.threadId(),
                 textOf(thread, stack)));
             DurableFiles.createDirectories(file.getParent());
             DurableFiles.writeSecret(file, String.join("\n", stacks.values()));

@@ -185,7 +185,7 @@ public enum ErrorCode
     LEADER_MISSING(207, ErrorCode.SYSTEM, "the master did not elect a leader in time", ""),
     PORTS_TAKEN(208, ErrorCode.SYSTEM, "no block of free ports was found", ""),
     PROJECT_EXISTS(209, ErrorCode.SYSTEM, "the directory for a new game is not empty", "choose another name"),
-    JAVA_UNUSABLE(211, ErrorCode.SYSTEM, "there is no JDK 17 or later", "install one, or set JAVA_HOME"),
+    JAVA_UNUSABLE(211, ErrorCode.SYSTEM, "there is no JDK 25 or later", "install one, or set JAVA_HOME"),
     BUILD_FAILED(212, ErrorCode.SYSTEM, "the build of Muster or of a game project has failed", ""),
     LINUX_NEEDED(213, ErrorCode.SYSTEM, "the command does not run on Windows",
         "use WSL, or a machine with Linux; muster dev runs a server for development"),

@@ -22,8 +22,9 @@ public final class JvmCommandLine
     public static final List<String> QUICK_START = flags("jvm.options.quick");
     /** The flags that the launch script gives to {@code muster serve}. */
     public static final List<String> SERVER = flags("jvm.options.server");
+    /** The flags that every JVM of Muster needs. */
+    static final List<String> OPTIONS = flags("jvm.options");
 
-    private static final int WARNINGS_FROM_VERSION = 24;
     /** The name of the whole class path in the {@link ClassCache}. The launch script uses it too. */
     private static final String CONSOLE = "muster";
 
@@ -78,7 +79,7 @@ public final class JvmCommandLine
     {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(options(Runtime.version().feature()));
+        command.addAll(OPTIONS);
         command.addAll(flags);
 
         return command;
@@ -92,18 +93,6 @@ public final class JvmCommandLine
         command.add(program.mainClass());
 
         return command;
-    }
-
-    /** Returns the flags that every JVM of Muster needs, as defined in the root pom. */
-    static List<String> options(final int javaVersion)
-    {
-        final List<String> options = new ArrayList<>(flags("jvm.options"));
-        if (javaVersion >= WARNINGS_FROM_VERSION)
-        {
-            options.addAll(flags("jvm.options.24"));
-        }
-
-        return options;
     }
 
     private static List<String> flags(final String name)

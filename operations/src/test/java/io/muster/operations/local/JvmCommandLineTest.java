@@ -17,18 +17,10 @@ class JvmCommandLineTest
     void shouldStartNodesWithTheSameFlagsAsTests()
     {
         final String running = String.join(" ", ManagementFactory.getRuntimeMXBean().getInputArguments());
-        final String started = String.join(" ", JvmCommandLine.options(Runtime.version().feature()));
+        final String started = String.join(" ", JvmCommandLine.OPTIONS);
 
         // The JVM reports `--add-opens x` as `--add-opens=x`.
         assertTrue(running.contains(started.replace("--add-opens ", "--add-opens=")), running + "\n" + started);
-    }
-
-    @Test
-    void shouldSuppressWarningsOnlyWhereTheFlagsExist()
-    {
-        assertFalse(JvmCommandLine.options(17).contains("--sun-misc-unsafe-memory-access=allow"));
-        assertTrue(JvmCommandLine.options(24).containsAll(
-            List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED")));
     }
 
     @Test
@@ -37,7 +29,7 @@ class JvmCommandLineTest
         final String script = Files.readString(Path.of(System.getProperty("muster.root"), "muster"));
 
         assertTrue(script.contains("io/muster/operations/local/jvm.properties"));
-        for (final String flag : JvmCommandLine.options(24))
+        for (final String flag : JvmCommandLine.OPTIONS)
         {
             assertFalse(script.contains(flag), "the script has a copy of " + flag);
         }

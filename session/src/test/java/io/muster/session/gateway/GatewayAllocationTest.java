@@ -104,7 +104,7 @@ class GatewayAllocationTest
         {
             if (thread.getName().startsWith("gateway"))
             {
-                bytes += threads.getThreadAllocatedBytes(thread.getId());
+                bytes += threads.getThreadAllocatedBytes(thread.threadId());
             }
         }
         return bytes;

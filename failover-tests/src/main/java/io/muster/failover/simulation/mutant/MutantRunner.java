@@ -102,7 +102,7 @@ public final class MutantRunner
         final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         final ByteArrayOutputStream errors = new ByteArrayOutputStream();
         if (compiler == null || compiler.run(null, errors, errors, "-proc:none", "-implicit:none", "-nowarn",
-            "--release", "17", "-cp", classPath, "-d", folder.toString(), copy.toString()) != 0)
+            "-cp", classPath, "-d", folder.toString(), copy.toString()) != 0)
         {
             throw new IllegalStateException("'" + mutant.name() + "' does not compile: " + errors);
         }
