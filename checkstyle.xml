@@ -18,6 +18,11 @@
         <property name="format" value="\n\n\n"/>
         <property name="message" value="One blank line is enough."/>
     </module>
+    <!-- A comment may have only tags. -->
+    <module name="SuppressionSingleFilter">
+        <property name="message" value="Summary javadoc is missing"/>
+    </module>
+
     <module name="TreeWalker">
         <module name="LeftCurly">
             <property name="option" value="nl"/>
@@ -95,9 +100,7 @@
             <property name="allowMultipleEmptyLines" value="false"/>
             <property name="allowMultipleEmptyLinesInsideClassMembers" value="false"/>
         </module>
-        <module name="JavadocStyle">
-            <property name="checkHtml" value="true"/>
-        </module>
+        <module name="SummaryJavadoc"/>
         <module name="InvalidJavadocPosition"/>
         <module name="NonEmptyAtclauseDescription"/>
         <module name="TypeName"/>

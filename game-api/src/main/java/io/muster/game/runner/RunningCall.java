@@ -111,10 +111,12 @@ public final class RunningCall implements Call
             return new CallResult(CallResult.NONE, text, effects, null);
         }
         effects.removeIf((it) -> it.kind().compareTo(Verb.READ_BALANCE) > 0);
-        return stop != null ? new CallResult(stop.code, stop.getMessage(), effects, null) :
-            thrown instanceof CallRefusal refusal ? new CallResult(CallResult.DECLINED, refusal.code(), effects, null) :
-            new CallResult(thrown instanceof SavedDocuments.Unreadable ? "DOCUMENT_UNREADABLE" : "CALL_FAILED", "",
-            effects, thrown);
+        return stop != null ? new CallResult(stop.code, stop.getMessage(), effects, null) : switch (thrown)
+        {
+            case CallRefusal refusal -> new CallResult(CallResult.DECLINED, refusal.code(), effects, null);
+            case SavedDocuments.Unreadable _ -> new CallResult("DOCUMENT_UNREADABLE", "", effects, thrown);
+            case null, default -> new CallResult("CALL_FAILED", "", effects, thrown);
+        };
     }
 
     private String resultOf(final String json)

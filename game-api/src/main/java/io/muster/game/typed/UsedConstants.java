@@ -275,9 +275,14 @@ final class UsedConstants
                 .stream().flatMap(List::stream).toList();
         }
 
-        return value instanceof Object[] array ? Arrays.asList(array) : value instanceof Optional<?> it ?
-            it.stream().toList() : value instanceof List<?> || value instanceof Deque<?> ?
-            new ArrayList<>((Collection<?>)value) : value instanceof Collection<?> all ? inOrder(all) : List.of();
+        return switch (value)
+        {
+            case Object[] array -> Arrays.asList(array);
+            case Optional<?> it -> it.stream().toList();
+            case List<?> _, Deque<?> _ -> new ArrayList<>((Collection<?>)value);
+            case Collection<?> all -> inOrder(all);
+            case null, default -> List.of();
+        };
     }
 
     /** Leaves out the elements that look alike, since another process may have them in another order. */

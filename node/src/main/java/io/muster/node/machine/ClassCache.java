@@ -116,7 +116,7 @@ public record ClassCache(Path directory)
         return directory.resolve(program.name() + ".jsa");
     }
 
-    /** Later JDKs number the classes of a list, and name the source of those that another class loader has loaded. */
+    /** The JDK numbers the classes of a list, and names the source of those that another class loader has loaded. */
     private static Set<String> merge(final Path lists, final Program program) throws IOException
     {
         final Set<String> classes = new LinkedHashSet<>();

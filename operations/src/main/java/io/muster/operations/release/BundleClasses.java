@@ -197,8 +197,11 @@ final class BundleClasses extends ClassLoader
         {
             final Type[] arguments = generic.getActualTypeArguments();
             final ValueShape element = shapeOf(arguments[arguments.length - 1], isWhole);
-            return element == null ? null : generic.getRawType() == Optional.class ? element.optional() :
-                new ValueShape(((Class<?>)generic.getRawType()).getSimpleName(), null, null,
+            if (element == null || generic.getRawType() == Optional.class)
+            {
+                return element == null ? null : element.optional();
+            }
+            return new ValueShape(((Class<?>)generic.getRawType()).getSimpleName(), null, null,
                 arguments.length > 1 ? shapeOf(arguments[0], true) : null, element, false, false);
         }
         final Class<?> raw = type instanceof Class<?> plain ? plain : Object.class;

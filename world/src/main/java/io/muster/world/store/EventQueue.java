@@ -23,8 +23,11 @@ public interface EventQueue
 
         public Backlog plus(final Backlog other)
         {
-            return events == 0 ? other : other.events == 0 ? this :
-                new Backlog(events + other.events, bytes + other.bytes, Math.min(oldestMs, other.oldestMs));
+            if (events == 0 || other.events == 0)
+            {
+                return events == 0 ? other : this;
+            }
+            return new Backlog(events + other.events, bytes + other.bytes, Math.min(oldestMs, other.oldestMs));
         }
     }
 

@@ -36,8 +36,7 @@ public final class FaultEnvironment implements ClusterPlan.NodePlacement, AutoCl
     {
         disks = needs.contains(FaultRequirement.MOUNTS) ? new MasterDisks(plan, ProcessKind.MASTER) :
             needs.contains(FaultRequirement.SPOOL_MOUNTS) ? new MasterDisks(plan, ProcessKind.GAME) :
-            needs.contains(FaultRequirement.SERVER_MOUNT) ?
-            new MasterDisks(plan.data().resolveSibling("disks"), List.of(plan.data())) : null;
+            needs.contains(FaultRequirement.SERVER_MOUNT) ? serverDisk(plan) : null;
         storeDisk = needs.contains(FaultRequirement.SMALL_STORE_DISK) ?
             mountSmall(plan.storeFolder().toString(), "256m") :
             needs.contains(FaultRequirement.SMALL_SERVER_DISK) ? mountSmall(plan.data().toString(), "416m") : null;
@@ -48,6 +47,11 @@ public final class FaultEnvironment implements ClusterPlan.NodePlacement, AutoCl
             plan.with(ProcessKind.SESSION, "session.host", any).with(ProcessKind.SESSION,
                 "session.plainAllowed", "true");
         }
+    }
+
+    private static MasterDisks serverDisk(final ClusterPlan plan)
+    {
+        return new MasterDisks(plan.data().resolveSibling("disks"), List.of(plan.data()));
     }
 
     private static AutoCloseable mountSmall(final String folder, final String size)
