@@ -197,7 +197,9 @@ namespace Muster.Driver
 
         private static string ViewOf(Tavern.State state) =>
             string.Join(" ", state.Guests.OrderBy(it => it.Key).Select(it =>
-            $"{it.Key}@{it.Value.X}[{string.Join(",", it.Value.Hand.Select(c => Program.TextOf(c.Suit) + c.Rank))}]"));
+            $"{it.Key}@{it.Value.X}[{string.Join(",", it.Value.Hand?.Select(TextOf) ?? Array.Empty<string>())}]"));
+
+        private static string TextOf(Tavern.Card card) => Program.TextOf(card.Suit) + card.Rank;
 
         private static IEnumerable<string> SeatsOf(IEnumerable<RoomListing> rooms, string id) =>
             rooms.Where(it => it.Id == Number(id)).Select(it => $"{it.SeatsTaken}/{it.SeatsMax}");
@@ -212,10 +214,10 @@ namespace Muster.Driver
             Big = -(1L << 62) - 1,
             Exact = Math.PI,
             Flag = true,
-            Cards = new Tavern.Inputs.Echo.CardsItem[]
+            Cards = new Tavern.Card[]
             {
                 new() { Rank = -3 },
-                new() { Suit = Tavern.Inputs.Echo.CardsItem.SuitValue.Swords },
+                new() { Suit = Tavern.Suit.Swords },
             },
         };
 

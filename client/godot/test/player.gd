@@ -259,12 +259,12 @@ func _view_of(seat: int) -> String:
 	return "%d@%d[%s]" % [seat, _room.state.guests[seat].x, _cards_of(_room.state.guests[seat].hand)]
 
 
-static func _cards_of(cards: Array) -> String:
-	return ",".join(cards.map(func(it: RefCounted) -> String: return it.suit + str(it.rank)))
+static func _cards_of(cards: Variant) -> String:
+	return ",".join(cards.map(func(it: RefCounted) -> String: return it.suit + str(it.rank))) if cards else ""
 
 
 static func _card(suit: String, rank: int) -> RefCounted:
-	var card := Tavern.MEchoInputCards.new()
+	var card := Tavern.MCard.new()
 	card.suit = suit
 	card.rank = rank
 	return card

@@ -14,7 +14,7 @@ const ECHO = {
 };
 
 const players = new Map();
-const cardsOf = cards => cards.map(({ suit, rank }) => suit + rank).join(',');
+const cardsOf = cards => cards?.map(({ suit, rank }) => suit + rank).join(',') ?? '';
 const viewOf = ({ guests }) =>
     [...guests].sort(([a], [b]) => a - b).map(([seat, { x, hand }]) => `${seat}@${x}[${cardsOf(hand)}]`).join(' ');
 const hashOf = ({ tiles }) => tiles.reduce((hash, tile) => Math.imul(31, hash) + tile | 0, 0);

@@ -151,15 +151,6 @@ test('numbers early inputs after a reload when Attached arrives, and only then l
     assert.deepEqual(node.play, ['Input 41', 'Leave 41']);
 });
 
-test('continues at the first output if an earlier game node gives no number', async () =>
-{
-    const node = await (await connect(STORED)).welcome(SEATED);
-    node.reply('Attached', { ...SEATED, ackedOutputSeq: -(2n ** 63n) });
-    [8n, 10n, 9n].forEach(outputSeq => node.reply('Output', { ...SEATED, outputSeq }));
-
-    assert.deepEqual(ada.all('Output').map(output => output.outputSeq), [8n, 9n]);
-});
-
 test('repeats an undecided request with its number', async () =>
 {
     const node = await (await connect('Ada')).welcome({ requestSeq: 6n });

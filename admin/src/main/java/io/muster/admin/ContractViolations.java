@@ -15,6 +15,7 @@ import java.util.List;
 final class ContractViolations
 {
     private static final String ROOT = "#/";
+    private static final String ENTRIES = "the number of its entries must be at ";
     /** Findings that only lead to the next one. A field that the schema does not allow has no others. */
     private static final String WITHOUT_CAUSE =
         "(?s)A subschema had errors.*|False boolean schema.*|Property .* does not match .*schema\\.?";
@@ -27,7 +28,7 @@ final class ContractViolations
     {
         final List<OutputUnit> findings = findingsOnFields(invalid);
         return reworded(findings.stream().filter((finding) -> !finding.getError().matches(WITHOUT_CAUSE)).findFirst()
-            .map((finding) -> fieldOf(finding) + " is invalid: " + causeOf(finding))
+            .map((finding) -> fieldOf(finding) + " is invalid: " + finding.getError())
             .or(() -> findings.stream().findFirst().map((finding) -> fieldOf(finding) + " is unknown"))
             .orElse(invalid.getMessage()));
     }
@@ -43,14 +44,6 @@ final class ContractViolations
             .filter((finding) -> finding.getInstanceLocation().startsWith(ROOT)).toList();
     }
 
-    /** Vert.x has the same sentence for too many properties as for too few. */
-    private static String causeOf(final OutputUnit finding)
-    {
-        return finding.getError().replaceFirst("Instance does not have at least (\\d+) properties",
-            "the number of its entries must be at " +
-            (finding.getKeywordLocation().endsWith("maxProperties") ? "most $1" : "least $1"));
-    }
-
     private static String fieldOf(final OutputUnit finding)
     {
         return "the field " +
@@ -60,6 +53,8 @@ final class ContractViolations
     private static String reworded(final String text)
     {
         return text.replaceFirst("^.*Instance does not have required property \"(\\w+)\"$", "the field $1 is missing")
+            .replaceFirst("Instance does not have at least (\\d+) properties", ENTRIES + "least $1")
+            .replaceFirst("Instance has more than (\\d+) properties", ENTRIES + "most $1")
             .replaceFirst("Instance type (\\w+) is invalid\\. Expected ", "its type is $1, and must be ")
             .replaceFirst("Instance does not match any of ", "it must be one of ");
     }

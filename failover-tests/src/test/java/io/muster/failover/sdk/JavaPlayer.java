@@ -279,7 +279,8 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
 
     private static String cardsOf(final Object cards)
     {
-        return ((List<?>)cards).stream().map((it) -> "" + ((Map<?, ?>)it).get("suit") + ((Map<?, ?>)it).get("rank"))
+        return cards == null ? "" : ((List<?>)cards).stream()
+            .map((it) -> "" + ((Map<?, ?>)it).get("suit") + ((Map<?, ?>)it).get("rank"))
             .collect(Collectors.joining(","));
     }
 

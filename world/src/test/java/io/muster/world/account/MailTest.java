@@ -71,6 +71,7 @@ class MailTest
     void startServer()
     {
         server = new GreenMail(Stream.of("smtps", "smtp").map((it) -> new ServerSetup(0, "127.0.0.1", it).dynamicPort())
+            .map((setup) -> setup.startTlsEnabled(false))
             .peek((setup) -> setup.setServerStartupTimeout(60_000)).toArray(ServerSetup[]::new));
         server.start();
         server.setUser("game@example.com", "game@example.com", "secret");
