@@ -118,7 +118,7 @@
         <!-- Checks the accessibility of the web console. -->
         <axe.version>4.11.3</axe.version>
         <!-- A test generates a client of the admin API with it, as a studio would. That client has the annotations. -->
-        <openapi-generator.version>7.29.0</openapi-generator.version>
+        <openapi-generator.version>7.27.0</openapi-generator.version>
         <jakarta-annotation.version>3.0.0</jakarta-annotation.version>
         <junit.version>5.14.4</junit.version>
         <archunit.version>1.5.1</archunit.version>
