@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Scripts the restarts of game nodes. The ledgers of the player and the game check each input and each output. The
@@ -51,8 +52,10 @@ class RestartScenarioTest
         world.run(3_500);
         node.kill();
 
-        world.cluster().network().reconnectAll();
         node.start(0);
+        world.run(500);
+        assertTrue(node.workerSleepNs() > 0, "a game that waits for the master takes no core");
+        world.cluster().network().reconnectAll();
 
         assertResumes(node);
     }

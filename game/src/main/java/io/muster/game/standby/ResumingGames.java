@@ -12,12 +12,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The saved games of one worker, from the start of the node until the master has decided on each. */
 final class ResumingGames
 {
     /** A durable game repeats up to a minute of steps, and the watchdog must see progress meanwhile. */
     private static final int STEPS_PER_CYCLE_MAX = 32;
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Map<Long, WaitingGame> waiting = new LinkedHashMap<>();
     private final StandbyContext context;
@@ -38,6 +40,12 @@ final class ResumingGames
     boolean isEmpty()
     {
         return waiting.isEmpty() && saves.recovered.isEmpty();
+    }
+
+    /** Returns the time until the next {@link #poll}. The wait for the master can take seconds, and needs no core. */
+    long untilPollNs()
+    {
+        return saves.recovered.isEmpty() ? POLL_NS : 0;
     }
 
     boolean contains(final long instanceId)

@@ -368,6 +368,6 @@ public final class Standbys
     /** Returns the time until {@link #poll} has work. */
     public long untilPollNs(final long nowNs)
     {
-        return !resuming.isEmpty() ? 0 : isEmpty() ? Long.MAX_VALUE : polledNs + POLL_NS - nowNs;
+        return !resuming.isEmpty() ? resuming.untilPollNs() : isEmpty() ? Long.MAX_VALUE : polledNs + POLL_NS - nowNs;
     }
 }

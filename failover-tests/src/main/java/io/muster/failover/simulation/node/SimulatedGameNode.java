@@ -289,6 +289,12 @@ public final class SimulatedGameNode extends SimulatedNode
         return counters.value("instances_alone");
     }
 
+    /** Returns the shortest time for which a real thread of a worker would now sleep. */
+    public long workerSleepNs()
+    {
+        return host.workers().stream().mapToLong(WorkerAgent::timerNs).min().orElseThrow();
+    }
+
     /** Makes later instances durable, except those of games whose writes no copy can repeat. */
     public void makeDurable()
     {
