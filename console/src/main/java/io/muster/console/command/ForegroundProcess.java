@@ -7,6 +7,8 @@ import io.muster.node.time.DebuggerHold;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A child process in the foreground, which uses this process's terminal. */
@@ -23,11 +25,15 @@ public final class ForegroundProcess
     /** Runs a command and returns its exit status. Signals to this process are forwarded. */
     public static int run(final List<String> command)
     {
+        final long stopS = command.stream().anyMatch(DebuggerHold::isAgentFlag) ? DEBUGGED_STOP_S : STOP_S;
+        // The hook comes first, since a signal during the start would leave the child without a parent.
+        final CompletableFuture<Optional<Process>> child = new CompletableFuture<>();
+        Runtime.getRuntime().addShutdownHook(
+            new Thread(() -> child.join().ifPresent((process) -> stop(process, stopS)), "stop-foreground"));
         try
         {
             final Process process = new ProcessBuilder(command).inheritIO().start();
-            final long stopS = command.stream().anyMatch(DebuggerHold::isAgentFlag) ? DEBUGGED_STOP_S : STOP_S;
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process, stopS), "stop-foreground"));
+            child.complete(Optional.of(process));
             return process.waitFor();
         }
         catch (final IOException ex)
@@ -38,6 +44,10 @@ public final class ForegroundProcess
         {
             Thread.currentThread().interrupt();
             return ErrorCode.NODE_FAILED.exitStatus();
+        }
+        finally
+        {
+            child.complete(Optional.empty());
         }
     }
 
