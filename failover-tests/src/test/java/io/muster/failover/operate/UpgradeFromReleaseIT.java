@@ -81,8 +81,7 @@ class UpgradeFromReleaseIT
         assertEquals(3, hero.coins());
         operator.runWith(release, SOCIAL + " --nodes " + String.join(",", operator.cluster().playerEndpoints()));
         operator.cluster().nodes().forEach((node) -> assertEquals(0, operator.restarts(node.name()), node::name));
-        operator.run("settings set master.strict true");
-        operator.expectError(2, ErrorCode.SETTINGS_CONTRADICT.code(), "settings set master.strict false");
+        operator.expectError(2, ErrorCode.SETTING_UNKNOWN.code(), "settings set master.strict false");
     }
 
     @Test
