@@ -52,6 +52,8 @@ public final class AreaFeature implements SimulatedFeature
         game.inner = new LedgerGameType(GateGame.NAME, GateGame.SEATS, false, world.counters(), world.arrivals());
         world.checker().add(invariant);
         world.players().addFacet(TravelFacet::new);
+        // The way from an area into a room is a journey, which the model does not predict. TravelFeature has those.
+        world.players().avoidRooms();
     }
 
     @Override

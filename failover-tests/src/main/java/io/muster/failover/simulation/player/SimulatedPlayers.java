@@ -32,6 +32,7 @@ public final class SimulatedPlayers
     private final PlayerFrames frames;
     private final int featurePercent;
     private int quitting;
+    private boolean usesRooms = true;
 
     /**
      * @param nodes          session nodes that players connect to.
@@ -58,6 +59,12 @@ public final class SimulatedPlayers
     {
         facets.add(facet);
         players.forEach((player) -> player.facets().add(facet.apply(player)));
+    }
+
+    /** From now on, the random steps of players neither create nor join a room. */
+    public void avoidRooms()
+    {
+        usesRooms = false;
     }
 
     /** Adds a player for a script, and connects it. */
@@ -155,11 +162,11 @@ public final class SimulatedPlayers
         {
             player.leave(player.instanceId() != 0 ? player.instanceId() : other.instanceId());
         }
-        else if (other.instanceId() != 0 && choice < 60)
+        else if (usesRooms && other.instanceId() != 0 && choice < 60)
         {
             player.request((requestSeq) -> PlayerRequest.join(requestSeq, other.instanceId()));
         }
-        else
+        else if (usesRooms)
         {
             final int game = choice == 99 ? SimulatedGames.count() - 1 : roll % 2;
             player.request(
