@@ -62,7 +62,9 @@ class KubernetesIT
     @ValueSource(strings = { "periodSeconds", "sizeLimit", "policyTypes", "maxUnavailable", "policy/v1" })
     void shouldNoticeAMisspeltWord(final String word)
     {
-        assertThrows(IllegalArgumentException.class, () -> new Manifests(yaml.replace(word, word + "x")));
+        final Exception refusal = assertThrows(Exception.class, () -> new Manifests(yaml.replace(word, word + "x")));
+
+        assertTrue(refusal.getMessage().contains(word + "x"), refusal::getMessage);
     }
 
     @ParameterizedTest
