@@ -92,7 +92,9 @@ final class ServedProject implements AutoCloseable
         catch (final CodedException ex)
         {
             final boolean hasEarlier = Files.exists(project.bundle());
-            if (jar == null && !(hasEarlier && ex.error() == ErrorCode.VERSION_INVALID))
+            // A new release of Muster may refuse sources that the earlier one has compiled.
+            final boolean isOfSources = ex.error() == ErrorCode.VERSION_INVALID || ex.error() == ErrorCode.BUILD_FAILED;
+            if (jar == null && !(hasEarlier && isOfSources))
             {
                 throw ex;
             }

@@ -2,6 +2,7 @@ package io.muster.server;
 
 import io.muster.game.runner.ServiceSet;
 import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import io.muster.node.version.PageIndex;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
@@ -33,6 +34,16 @@ class ServedProjectTest
     private static final String LEVELS = "muster/config/levels.json";
     private static final String TOWN = "muster/areas/town.json";
     private static final String SPLIT = "{\"points\": [1,000, 2,500]}";
+    private static final String WALK = """
+        package games;
+        @io.muster.game.typed.Rules(name = "walk", seatsMax = 4)
+        public final class Walk extends io.muster.game.typed.TypedGame<Walk.Board>
+        {
+            @io.muster.game.Config
+            record Levels(java.util.List<Integer> points) { }
+            static final class Board { int sum; }
+        }
+        """;
 
     private static Map<String, byte[]> classes;
 
@@ -50,16 +61,7 @@ class ServedProjectTest
     {
         write(sources.resolve("pom.xml"), "<project/>");
         write(sources.resolve("src/main/java/.history/Walk_1.java"), "no Java");
-        write(sources.resolve("src/main/java/games/Walk.java"), """
-            package games;
-            @io.muster.game.typed.Rules(name = "walk", seatsMax = 4)
-            public final class Walk extends io.muster.game.typed.TypedGame<Walk.Board>
-            {
-                @io.muster.game.Config
-                record Levels(java.util.List<Integer> points) { }
-                static final class Board { int sum; }
-            }
-            """);
+        write(sources.resolve("src/main/java/games/Walk.java"), WALK);
         classes = ZipFiles.read(Project.of(sources, sources.resolve("target"), false)
             .build("", sources.resolve("v.jar"), (warning) -> {}), (path) -> true, VersionFile.BYTES_MAX);
     }
@@ -161,6 +163,25 @@ class ServedProjectTest
         assertEquals(List.of(bundle), start(true));
         assertEquals(List.of(TOWN, LEVELS), parts());
         assertTrue(warnings.get(0).contains("M1301"), warnings::toString);
+    }
+
+    @Test
+    void shouldKeepItsVersionIfItsSourcesNoLongerCompile() throws IOException
+    {
+        root = folder.resolve("sources");
+        final Path source = root.resolve("src/main/java/games/Walk.java");
+        write(root.resolve("pom.xml"), "<project/>");
+        write(source, "no Java");
+        assertEquals(ErrorCode.BUILD_FAILED, assertThrows(CodedException.class, () -> start(true)).error());
+        write(source, WALK);
+        start(true);
+        final long first = VersionFile.versionOf(bundle);
+        write(source, WALK.replace("seatsMax = 4", "seatsMax = 4, format = 1"));
+
+        assertEquals(List.of(bundle), start(false));
+
+        assertEquals(first, VersionFile.versionOf(bundle));
+        assertTrue(warnings.get(warnings.size() - 1).endsWith("the server keeps its version"), warnings::toString);
     }
 
     private List<Path> start(final boolean isNew)
