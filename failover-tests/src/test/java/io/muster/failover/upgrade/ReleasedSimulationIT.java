@@ -19,7 +19,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -37,12 +36,11 @@ class ReleasedSimulationIT
     void shouldAgreeWithTheReleaseInTheReleasesSimulation(@TempDir final Path folder) throws IOException
     {
         final Path release = MusterBuilds.released(MusterBuilds.LAST_RELEASE).getParent();
-        final List<String> command = new ArrayList<>(
-            JvmCommandLine.command(ReleasedSimulation.class, List.of("-XX:+UseSerialGC")));
-        final int classPath = command.indexOf("-cp") + 1;
-        command.set(classPath, String.join(File.pathSeparator, release + "/console/target/lib/*",
-            release + "/replay-tools/target/lib/*", release + "/failover-tests/target/classes",
-            command.get(classPath)));
+        // The release must not find the resources of this build, which would change the rules of its games.
+        final List<String> command = JvmCommandLine.java(List.of("-XX:+UseSerialGC", "-cp", String.join(
+            File.pathSeparator, release + "/console/target/lib/*", release + "/replay-tools/target/lib/*",
+            release + "/failover-tests/target/classes", locationOf(ReleasedSimulation.class).toString())));
+        command.add(ReleasedSimulation.class.getName());
         command.add(locationOf(Engine.class) + File.pathSeparator + locationOf(RefusalCode.class));
 
         final MusterProcess run = MusterProcess.start(folder, command).awaitEnd(SIMULATION_S);
