@@ -4,11 +4,11 @@ import io.muster.master.conversion.DataCopy;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.BuildVersion;
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.platform.FileModes;
 import io.muster.node.settings.Settings;
 import io.muster.operations.local.BackgroundCluster;
-import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.HostsFile;
 import io.muster.operations.local.ServerPlan;
 import io.muster.server.disk.BudgetSettings;
@@ -155,10 +155,13 @@ final class ServerDirectory implements AutoCloseable
      */
     private void copyOldData()
     {
-        DataCopy.make(plan.data(),
-            List.of("conf", "muster.conf", masterDir.getFileName().toString(), "ratings", "spool", "store"),
-            Settings::printWarning);
+        DataCopy.make(plan.data(), List.of("acme", "conf", "muster.conf", masterDir.getFileName().toString(), "ratings",
+            "spool", "store", "timeline.json"), Settings::printWarning);
         stamp(FeatureLevel.NEWEST);
+        if (featureLevel < FeatureLevel.NEWEST)
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("the data are not converted, since " + stampFile + " is old");
+        }
     }
 
     private void lock() throws IOException

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.muster.operations.local.FileTrees;
+import io.muster.node.disk.FileTrees;
 
 import java.io.IOException;
 import java.io.InputStream;

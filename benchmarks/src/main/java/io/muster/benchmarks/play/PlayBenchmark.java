@@ -2,10 +2,10 @@ package io.muster.benchmarks.play;
 
 import io.muster.benchmarks.GameJarWriter;
 import io.muster.benchmarks.idle.TemporaryServer;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.ClusterPlan;
-import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.FrontProcess;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.ProcessKind;

@@ -1,10 +1,10 @@
 package io.muster.console.backup;
 
 import io.muster.console.command.ArgumentChecks;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.platform.FileModes;
-import io.muster.operations.local.FileTrees;
 import io.muster.replay.backup.RemoteBackups;
 import io.muster.replay.backup.S3Location;
 import picocli.CommandLine.Model.CommandSpec;

@@ -2,7 +2,7 @@ package io.muster.console.create;
 
 import io.muster.node.BuildVersion;
 import io.muster.node.disk.DurableFiles;
-import io.muster.operations.local.FileTrees;
+import io.muster.node.disk.FileTrees;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.muster.console.demo;
 
 import io.muster.console.local.LocalAdminApi;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.status.AccessToken;
 import io.muster.operations.local.BackgroundCluster;
 import io.muster.operations.local.ClusterPlan;
-import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.LocalCluster;
 
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.muster.console.load;
 
 import io.muster.bots.bot.BotRun;
 import io.muster.game.bot.BotScript;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.TextFile;
-import io.muster.operations.local.FileTrees;
 import io.muster.server.project.Project;
 import org.agrona.CloseHelper;
 

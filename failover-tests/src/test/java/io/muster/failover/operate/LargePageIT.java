@@ -2,11 +2,11 @@ package io.muster.failover.operate;
 
 import io.muster.console.local.LocalAdminApi;
 import io.muster.node.Await;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
 import io.muster.node.version.PageContent;
 import io.muster.operations.cluster.PortableJar;
-import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.PortBlock;
 import io.muster.server.project.Project;
 import org.junit.jupiter.api.Tag;

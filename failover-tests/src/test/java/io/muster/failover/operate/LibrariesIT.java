@@ -7,7 +7,7 @@ import io.muster.client.account.Credential;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.node.TestPlayer;
 import io.muster.node.Await;
-import io.muster.operations.local.FileTrees;
+import io.muster.node.disk.FileTrees;
 import io.muster.operations.local.PortBlock;
 import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.AfterEach;

@@ -3,7 +3,7 @@ package io.muster.failover.operate;
 import io.muster.build.FirstStart;
 import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.shared.PuppetJar;
-import io.muster.operations.local.FileTrees;
+import io.muster.node.disk.FileTrees;
 import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;

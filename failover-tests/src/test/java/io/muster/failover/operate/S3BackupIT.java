@@ -3,7 +3,7 @@ package io.muster.failover.operate;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
-import io.muster.operations.local.FileTrees;
+import io.muster.node.disk.FileTrees;
 import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

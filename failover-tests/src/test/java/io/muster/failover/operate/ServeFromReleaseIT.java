@@ -13,7 +13,7 @@ import io.muster.game.typed.wire.Mirror;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.Await;
 import io.muster.node.BuildVersion;
-import io.muster.operations.local.FileTrees;
+import io.muster.node.disk.FileTrees;
 import io.muster.operations.local.PortBlock;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;

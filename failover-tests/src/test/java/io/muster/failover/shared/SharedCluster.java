@@ -4,7 +4,7 @@ import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
-import io.muster.operations.local.FileTrees;
+import io.muster.node.disk.FileTrees;
 import io.muster.operations.local.PortBlock;
 import io.muster.operations.local.ProcessKind;
 

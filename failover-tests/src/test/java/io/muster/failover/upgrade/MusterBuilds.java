@@ -2,7 +2,7 @@ package io.muster.failover.upgrade;
 
 import io.muster.console.Muster;
 import io.muster.failover.MusterProcess;
-import io.muster.operations.local.FileTrees;
+import io.muster.node.disk.FileTrees;
 import io.muster.operations.local.JvmCommandLine;
 
 import java.io.IOException;

@@ -1,11 +1,13 @@
 package io.muster.master.conversion;
 
+import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.node.disk.DurableFiles;
-import org.agrona.IoUtil;
+import org.agrona.CloseHelper;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,24 +38,29 @@ public final class DataCopy
     {
         final Path copy = in(dir);
         final Path partial = copy.resolveSibling(copy.getFileName() + DurableFiles.PARTIAL);
+        if (Files.isSymbolicLink(copy))
+        {
+            throw ErrorCode.DIRECTORY_UNWRITABLE.exception(copy + " is a symbolic link, and the data of an earlier " +
+                "release are to be copied to that name; remove the link, and move the copy after the start");
+        }
         try
         {
-            IoUtil.delete(partial.toFile(), false);
+            FileTrees.delete(partial);
             DurableFiles.createDirectories(partial);
             for (final String name : names)
             {
                 if (Files.exists(dir.resolve(name)))
                 {
                     progress.accept("copying " + name + " of an earlier release to " + copy);
-                    DurableFiles.copy(dir.resolve(name).toRealPath(), partial.resolve(name));
+                    DurableFiles.copy(dir.resolve(name), partial.resolve(name));
                 }
             }
-            IoUtil.delete(copy.toFile(), false);
+            FileTrees.delete(copy);
             DurableFiles.rename(partial, copy);
         }
-        catch (final IOException ex)
+        catch (final IOException | UncheckedIOException ex)
         {
-            IoUtil.delete(partial.toFile(), true);
+            CloseHelper.quietClose(() -> FileTrees.delete(partial));
             throw (CodedException.isDiskFull(ex) ? ErrorCode.DISK_FULL : ErrorCode.DIRECTORY_UNWRITABLE)
                 .exception("cannot copy the data of an earlier release to " + copy + ": " + ex, ex);
         }

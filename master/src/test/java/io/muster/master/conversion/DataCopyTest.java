@@ -1,5 +1,7 @@
 package io.muster.master.conversion;
 
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 class DataCopyTest
 {
@@ -36,6 +39,32 @@ class DataCopyTest
         }
         assertEquals("log", Files.readString(DataCopy.in(dir).resolve("archive/0-0.rec")));
         assertEquals(1, progress.size());
+    }
+
+    @Test
+    void shouldCopyThroughLinksAndNeverDeleteThroughOne() throws IOException
+    {
+        write("disk/0-0.rec", "log");
+        Files.createSymbolicLink(Files.createDirectory(dir.resolve("master")).resolve("archive"), dir.resolve("disk"));
+        Files.createSymbolicLink(Files.createDirectory(DataCopy.in(dir)).resolve("mine"), dir.resolve("disk"));
+
+        DataCopy.make(dir, List.of("master"), progress::add);
+        assertEquals("log", Files.readString(dir.resolve("disk/0-0.rec")));
+        write("disk/0-0.rec", "converted");
+
+        assertEquals("log", Files.readString(DataCopy.in(dir).resolve("master/archive/0-0.rec")));
+    }
+
+    @Test
+    void shouldRefuseALinkInThePlaceOfTheCopy() throws IOException
+    {
+        write("disk/mine.txt", "mine");
+        Files.createSymbolicLink(DataCopy.in(dir), dir.resolve("disk"));
+
+        assertEquals(ErrorCode.DIRECTORY_UNWRITABLE,
+            assertThrows(CodedException.class, () -> DataCopy.make(dir, List.of(), progress::add)).error());
+
+        assertEquals("mine", Files.readString(DataCopy.in(dir).resolve("mine.txt")));
     }
 
     private void write(final String name, final String text) throws IOException

@@ -5,9 +5,11 @@ import io.muster.node.platform.FileModes;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -189,10 +191,13 @@ public final class DurableFiles
         return to;
     }
 
-    /** Copies a file, or a directory with its content, to a path that does not exist. A failure may leave a part. */
+    /**
+     * Copies a file, or a directory with its content, to a path that does not exist. It copies what a symbolic link
+     * leads to. A failure may leave a part.
+     */
     public static void copy(final Path from, final Path to) throws IOException
     {
-        for (final Path path : treeOf(from))
+        for (final Path path : treeOf(from, FileVisitOption.FOLLOW_LINKS))
         {
             Files.copy(path, to.resolve(from.relativize(path)));
         }
@@ -258,11 +263,15 @@ public final class DurableFiles
         }
     }
 
-    private static List<Path> treeOf(final Path root) throws IOException
+    private static List<Path> treeOf(final Path root, final FileVisitOption... options) throws IOException
     {
-        try (Stream<Path> paths = Files.walk(root))
+        try (Stream<Path> paths = Files.walk(root, options))
         {
             return paths.toList();
+        }
+        catch (final UncheckedIOException ex)
+        {
+            throw ex.getCause();
         }
     }
 

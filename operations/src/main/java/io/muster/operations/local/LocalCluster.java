@@ -3,6 +3,7 @@ package io.muster.operations.local;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.node.Await;
 import io.muster.node.ProgressDeadline;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.key.PageKey;

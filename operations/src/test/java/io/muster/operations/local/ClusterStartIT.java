@@ -1,5 +1,6 @@
 package io.muster.operations.local;
 
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Tag;

@@ -1,10 +1,10 @@
 package io.muster.replay.backup;
 
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.platform.FileModes;
-import io.muster.operations.local.FileTrees;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -2,8 +2,8 @@ package io.muster.replay.restore;
 
 import io.muster.node.disk.BlockGzip;
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.ErrorCode;
-import io.muster.operations.local.FileTrees;
 import io.muster.replay.backup.BackupManifest;
 import io.muster.replay.backup.StoreFiles;
 

@@ -1,9 +1,9 @@
 package io.muster.replay.restore;
 
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.MasterMembers;
-import io.muster.operations.local.FileTrees;
 import io.muster.operations.master.MasterPage;
 import io.muster.operations.master.MasterPages;
 

@@ -1,6 +1,6 @@
 package io.muster.server.page;
 
-import io.muster.operations.local.FileTrees;
+import io.muster.node.disk.FileTrees;
 
 import java.io.IOException;
 import java.io.OutputStream;

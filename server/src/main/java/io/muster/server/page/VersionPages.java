@@ -1,11 +1,11 @@
 package io.muster.server.page;
 
 import io.muster.codecs.Keyword;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.version.PageIndex;
 import io.muster.node.version.VersionFile;
 import io.muster.operations.cluster.Bundle;
-import io.muster.operations.local.FileTrees;
 import io.muster.session.version.PublicFiles;
 
 import java.io.IOException;

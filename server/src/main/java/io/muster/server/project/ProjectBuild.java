@@ -2,10 +2,10 @@ package io.muster.server.project;
 
 import io.muster.node.NodeProgram;
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.version.ZipFiles;
-import io.muster.operations.local.FileTrees;
 
 import java.io.File;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.muster.failover.fault.environment;
 
 import io.muster.bots.phase.FaultPhase;
 import io.muster.node.Await;
+import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.ClusterPlan;
-import io.muster.operations.local.FileTrees;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.NodeStatus;

@@ -1,6 +1,6 @@
 package io.muster.failover.fault.environment;
 
-import io.muster.operations.local.FileTrees;
+import io.muster.node.disk.FileTrees;
 import io.muster.operations.local.LocalNode;
 
 import java.io.IOException;

@@ -10,8 +10,8 @@ import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.service.MarketRelease;
 import io.muster.failover.fault.service.TradingBots;
 import io.muster.failover.fault.version.DrillVersion;
+import io.muster.node.disk.FileTrees;
 import io.muster.operations.local.ClusterPlan;
-import io.muster.operations.local.FileTrees;
 import io.muster.server.release.Release;
 import org.agrona.CloseHelper;
 

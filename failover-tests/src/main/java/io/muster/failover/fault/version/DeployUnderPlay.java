@@ -8,11 +8,11 @@ import io.muster.failover.fault.service.MarketRelease;
 import io.muster.failover.fault.service.TradingBots;
 import io.muster.failover.fault.store.StoreFault;
 import io.muster.node.Await;
+import io.muster.node.disk.FileTrees;
 import io.muster.operations.cluster.BegunOperation;
 import io.muster.operations.cluster.Cluster;
 import io.muster.operations.cluster.DirectCluster;
 import io.muster.operations.local.ClusterPlan;
-import io.muster.operations.local.FileTrees;
 import io.muster.operations.progress.WaitNotice;
 
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.muster.operations.local;
+package io.muster.node.disk;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +14,7 @@ public final class FileTrees
     {
     }
 
-    /** Deletes a directory with its content, if it exists. */
+    /** Deletes a directory with its content, if it exists. Of a symbolic link it deletes only the link. */
     public static void delete(final Path folder)
     {
         if (!Files.exists(folder))
