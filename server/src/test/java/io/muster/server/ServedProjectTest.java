@@ -171,6 +171,7 @@ class ServedProjectTest
         root = folder.resolve("sources");
         final Path source = root.resolve("src/main/java/games/Walk.java");
         write(root.resolve("pom.xml"), "<project/>");
+        write(root.resolve("config/levels.json"), "{\"points\": []}");
         write(source, "no Java");
         assertEquals(ErrorCode.BUILD_FAILED, assertThrows(CodedException.class, () -> start(true)).error());
         write(source, WALK);
