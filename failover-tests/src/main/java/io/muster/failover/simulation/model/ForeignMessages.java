@@ -104,6 +104,15 @@ final class ForeignMessages implements EventObserver
     {
     }
 
+    private record RemovedMailbox(long command, long userId) implements Output
+    {
+        @Override
+        public boolean isForeign()
+        {
+            return true;
+        }
+    }
+
     ForeignMessages(final MasterModel model)
     {
         this.model = model;
@@ -207,6 +216,16 @@ final class ForeignMessages implements EventObserver
         outputs.add(new UserOutput(engine.commandsApplied() - commandsBefore, isForeign, userId,
             new ModelMailbox.StoredMessage(
                 event, message.eventSeq(), message.requestSeq(), message.topic(), message.length()), copy));
+    }
+
+    /** A model that follows seats adds all messages of a removal before it removes the user. */
+    @Override
+    public void onMailboxRemoved(final long userId)
+    {
+        if (model.followed != null)
+        {
+            outputs.add(new RemovedMailbox(engine.commandsApplied() - commandsBefore, userId));
+        }
     }
 
     /** A later command of the same entry may change the blocks, so they are read when a request has its result. */
@@ -317,6 +336,10 @@ final class ForeignMessages implements EventObserver
             {
                 model.followed.onEvent(model.nodes.get(event.nodeId), event.foreign);
             }
+        }
+        else if (output instanceof RemovedMailbox removed && model.users.containsKey(removed.userId))
+        {
+            model.users.get(removed.userId).mailbox.acknowledge(Long.MAX_VALUE);
         }
         else if (output instanceof UserOutput message && model.users.containsKey(message.userId))
         {

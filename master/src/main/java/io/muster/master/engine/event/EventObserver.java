@@ -23,4 +23,9 @@ public interface EventObserver
     default void onUserMessage(final long userId, final MailboxMessage message)
     {
     }
+
+    /** A user is being removed, and the records of its mailbox are free for the following messages. */
+    default void onMailboxRemoved(final long userId)
+    {
+    }
 }

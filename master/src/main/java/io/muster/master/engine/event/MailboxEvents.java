@@ -193,7 +193,7 @@ public final class MailboxEvents implements Feature
             readReply(user);
             consumer.accept(copy);
         }
-        removeAll(user);
+        clear(user);
     }
 
     /** Sends a message without storing it. */
@@ -268,6 +268,12 @@ public final class MailboxEvents implements Feature
 
     /** Removes all messages of a user that is removed. */
     public void removeAll(final int user)
+    {
+        outboxes.observer().onMailboxRemoved(users.id(user));
+        clear(user);
+    }
+
+    private void clear(final int user)
     {
         if (latestReply.isStored(user))
         {
