@@ -1,7 +1,10 @@
 package io.muster.failover.simulation.area;
 
+import io.muster.codecs.CommandBatchDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatClosedDecoder;
+import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.frame.FrameSchema;
@@ -77,10 +80,35 @@ public final class TransferKeepsUser implements Invariant, EventObserver
         {
             final long source = users.get(userId, "instance") == 0 ? sources.remove(userId) : 0;
             if (source != 0 && users.get(userId, "id") != 0 && rooms.get(source, "id") != 0 &&
-                rooms.get(source, "phase") == 0)
+                rooms.get(source, "phase") == 0 && !declinesAsEnded(entry.payload(), source))
             {
                 throw violation("after %s user %d is nowhere, although instance %d runs", entry, userId, source);
             }
         }
+    }
+
+    /** A game that has called end reports that only after its open transfers, but its refusals already say it. */
+    private boolean declinesAsEnded(final DirectBuffer entry, final long instanceId)
+    {
+        if (entry == null || entry.capacity() == 0 ||
+            FrameSchema.templateId(entry, 0) != CommandBatchDecoder.TEMPLATE_ID)
+        {
+            return false;
+        }
+        final CommandBatchDecoder batch = new CommandBatchDecoder().wrapAndApplyHeader(entry, 0, header);
+        for (final CommandBatchDecoder.CommandsDecoder command : batch.commands())
+        {
+            final int at = batch.limit() + CommandBatchDecoder.CommandsDecoder.messageHeaderLength();
+            command.skipMessage();
+            if (FrameSchema.templateId(entry, at) == SeatDeclinedDecoder.TEMPLATE_ID)
+            {
+                final SeatDeclinedDecoder declined = new SeatDeclinedDecoder().wrapAndApplyHeader(entry, at, header);
+                if (declined.instanceId() == instanceId && declined.code() == RefusalCode.INSTANCE_ENDED)
+                {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 }

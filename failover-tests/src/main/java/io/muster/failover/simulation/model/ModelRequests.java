@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.OfferSeatEncoder;
@@ -288,7 +289,9 @@ final class ModelRequests
         {
             final boolean hasCode = command.code() != RefusalCode.NONE && command.code() != RefusalCode.NULL_VAL;
             final SeatReason end = user.instance.endReason;
-            users.revoke(user, end == null ? SeatReason.REMOVED_BY_GAME : end,
+            final boolean isEnding = command.code() == RefusalCode.INSTANCE_ENDED &&
+                model.featureLevel >= Capability.ONE_BEHAVIOUR.level() && model.transfers.hasLastOffer(user);
+            users.revoke(user, end != null ? end : isEnding ? SeatReason.INSTANCE_ENDED : SeatReason.REMOVED_BY_GAME,
                 end != null ? Causes.codeOf(end) : hasCode ? command.code() : RefusalCode.SEAT_DECLINED,
                 command.textLength());
         }

@@ -136,8 +136,12 @@ public final class GameCommands
             final SeatReason end = instances.rooms().endReason(instance);
             final RefusalCode code =
                 end == null ? level.codeOf(command.codeRaw(), RefusalCode.SEAT_DECLINED) : Causes.codeOf(end);
+            // A game that has called end reports that only after its open transfers, so a return can meet it.
+            final boolean isEnding =
+                code == RefusalCode.INSTANCE_ENDED && level.has(Capability.ONE_BEHAVIOUR) && seats.hasLastOffer(user);
             command.wrapText(text);
-            seats.revoke(user, instance, end == null ? SeatReason.REMOVED_BY_GAME : end, code, text);
+            seats.revoke(user, instance,
+                end != null ? end : isEnding ? SeatReason.INSTANCE_ENDED : SeatReason.REMOVED_BY_GAME, code, text);
         }
     }
 

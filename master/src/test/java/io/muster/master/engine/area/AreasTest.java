@@ -207,6 +207,22 @@ class AreasTest
     }
 
     @Test
+    void shouldNameTheEndOfAFormerGameThatHasNotReportedItYet()
+    {
+        enter("town", 1);
+        travel(1, "cave");
+        exchange((it) -> it.started(2));
+        handOver(1, false);
+        exchange((it) -> it.declined(2, 1, RefusalCode.STORE_AWAY));
+        log.raiseFeatureLevel(FeatureLevel.NEWEST);
+        session.receive(0, (event, offset) -> offset);
+
+        game.send((it) -> it.declined(1, 1, RefusalCode.INSTANCE_ENDED));
+
+        assertEquals(List.of("SeatClosed 1 request 0 event 4 in 1 INSTANCE_ENDED"), told());
+    }
+
+    @Test
     void shouldRepeatTheReturnWhileTheStoreIsAway()
     {
         final List<String> returned = List.of("OfferSeat 1 user 1 seat 0 u1 RETURNED with 5 bytes");
