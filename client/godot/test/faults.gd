@@ -92,9 +92,13 @@ func random_bytes() -> void:
 
 
 func unknown_refusal() -> void:
-	var frame := FakeNode.frame_of("Refused", {request_seq = 1, event_seq = 2, sentence = "Not today"})
-	frame.encode_u16(32, 9999)
-	_node.peer.send(frame)
+	var refuse := func() -> void:
+		var leave := await _node.expect("Leave")
+		var fields := {request_seq = leave.request_seq, event_seq = 2, sentence = "Not today"}
+		var frame := FakeNode.frame_of("Refused", fields)
+		frame.encode_u16(32, 9999)
+		_node.peer.send(frame)
+	refuse.call()
 	var error := (await _room.leave()).error
 	_seen.append([error, error.message])
 	await _plays()

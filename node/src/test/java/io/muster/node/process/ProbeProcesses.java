@@ -31,7 +31,7 @@ final class ProbeProcesses implements AutoCloseable
         final List<String> command = new ArrayList<>(prefix);
         command.add(ProcessHandle.current().info().command().orElseThrow());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter((argument) -> argument.startsWith("--add-opens")).forEach(command::add);
+            .filter((argument) -> argument.startsWith("--")).forEach(command::add);
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
             System.getProperty("java.class.path"), ProbeNode.class.getName()));
         command.addAll(List.of("--set", "node.aeronDir=" + aeronDir, "--set", "node.id=7"));
