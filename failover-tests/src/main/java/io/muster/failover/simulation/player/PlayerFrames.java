@@ -17,6 +17,7 @@ import io.muster.failover.simulation.runtime.SimulationScheduler;
 import org.agrona.DirectBuffer;
 
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /** Decodes the frames that players receive; also has the frame writer and the clock of all players. */
 final class PlayerFrames
@@ -33,14 +34,17 @@ final class PlayerFrames
     private final SimulationScheduler schedule;
     private final List<SimulatedSessionNode> nodes;
     private final SentBeforeClosedArrives arrivals;
+    private final LongPredicate isUser;
 
     private long hash;
 
     PlayerFrames(
         final SimulationScheduler schedule,
         final List<SimulatedSessionNode> nodes,
-        final SentBeforeClosedArrives arrivals)
+        final SentBeforeClosedArrives arrivals,
+        final LongPredicate isUser)
     {
+        this.isUser = isUser;
         this.nodes = nodes;
         this.arrivals = arrivals;
         this.schedule = schedule;
@@ -49,6 +53,12 @@ final class PlayerFrames
     long nowNs()
     {
         return schedule.nowNs();
+    }
+
+    /** True if the leading master has a user. */
+    boolean isUser(final long userId)
+    {
+        return isUser.test(userId);
     }
 
     long hash()

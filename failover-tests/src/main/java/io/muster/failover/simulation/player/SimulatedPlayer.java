@@ -328,12 +328,26 @@ public final class SimulatedPlayer implements ConnectionListener
         onDisconnected();
         switch (code)
         {
-            case LOGGED_OUT, KICKED, USER_UNKNOWN, ACCOUNT_BANNED, ACCOUNT_LOGGED_OUT -> forget();
+            case LOGGED_OUT -> onLoggedOut();
+            case KICKED, USER_UNKNOWN, ACCOUNT_BANNED, ACCOUNT_LOGGED_OUT -> forget();
             case NAME_TAKEN, USERS_FULL -> isRejected = true;
             default ->
             {
                 // It reconnects.
             }
+        }
+    }
+
+    /** The master keeps a user that logs out while a game lets it join, and a login during that time finds it. */
+    private void onLoggedOut()
+    {
+        if (frames.isUser(userId))
+        {
+            key = null;
+        }
+        else
+        {
+            forget();
         }
     }
 

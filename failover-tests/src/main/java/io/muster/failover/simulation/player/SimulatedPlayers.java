@@ -10,6 +10,7 @@ import io.muster.failover.simulation.runtime.SimulationScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 
 /** All simulated players. A random number selects the next step of one, so that a plan can be shortened. */
 public final class SimulatedPlayers
@@ -37,16 +38,17 @@ public final class SimulatedPlayers
     /**
      * @param nodes          session nodes that players connect to.
      * @param featurePercent share of the steps that go to facets, if there are any.
+     * @param isUser         true for the id of a user that the leading master has.
      */
     public SimulatedPlayers(
         final SimulationScheduler schedule, final SeededRandom random, final List<SimulatedSessionNode> nodes,
-        final int count, final int featurePercent, final SentBeforeClosedArrives arrivals)
+        final int count, final int featurePercent, final SentBeforeClosedArrives arrivals, final LongPredicate isUser)
     {
         this.featurePercent = featurePercent;
         this.schedule = schedule;
         this.random = random;
         this.nodes = nodes;
-        frames = new PlayerFrames(schedule, nodes, arrivals);
+        frames = new PlayerFrames(schedule, nodes, arrivals, isUser);
         for (int i = 0; i < count; i++)
         {
             final int name = i % 10 == 9 ? i - 1 : i; // Some players log in with the name of another.

@@ -21,6 +21,7 @@ import io.muster.failover.simulation.runtime.SimulatedNetwork;
 import io.muster.failover.simulation.runtime.SimulatedProcess;
 import io.muster.failover.simulation.runtime.SimulationCounters;
 import io.muster.failover.simulation.runtime.SimulationScheduler;
+import io.muster.failover.simulation.scan.EngineScan;
 import io.muster.game.GameType;
 import io.muster.master.engine.settings.EngineSettings;
 
@@ -76,7 +77,9 @@ public final class SimulatedWorld
         loadNode = new LoadNode(LOAD_NODE_ID, context, random.split());
         addNodes();
         players = new SimulatedPlayers(
-            schedule, random.split(), sessionNodes, shape.players(), shape.featurePercent(), arrivals);
+            schedule, random.split(), sessionNodes, shape.players(), shape.featurePercent(), arrivals,
+            (userId) -> cluster.leader() != null &&
+                !new EngineScan(cluster.leader().replica().engine()).users("id", userId).isEmpty());
         cycles = random.split();
         checker.observe(cluster, nodes);
         features.forEach((feature) -> feature.join(this));

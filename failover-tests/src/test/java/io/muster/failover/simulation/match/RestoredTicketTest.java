@@ -3,6 +3,7 @@ package io.muster.failover.simulation.match;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.match.PlayerAttributes;
+import io.muster.failover.simulation.node.SimulatedGameNode;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,22 @@ class RestoredTicketTest
         world.run(500);
         assertEquals(1, player.seats);
         assertNull(player.outcome);
+    }
+
+    @Test
+    void shouldGiveTheMatchToALoginRightAfterALogoutDuringItsJoins()
+    {
+        final long userId = player.userId();
+        final TicketFacet other = match.login(0).submit("duel");
+        world.await("test", 5_000, () -> player.matchId != 0, "there is no match");
+        world.nodes().stream().filter(SimulatedGameNode.class::isInstance)
+            .forEach((node) -> node.pauseUntil(world.schedule().nowNs() + 800 * SimulatedWorld.MS));
+
+        player.player.logOut();
+        world.run(2_000);
+
+        assertEquals(userId, player.userId());
+        assertEquals(List.of(1, other.instanceId()), List.of(player.seats, player.instanceId()));
     }
 
     @Test
