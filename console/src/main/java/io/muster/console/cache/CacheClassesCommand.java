@@ -21,7 +21,6 @@ import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -99,12 +98,16 @@ public final class CacheClassesCommand implements MusterCommand
         }
     }
 
+    /** A command loads a small part of its classes, and those of all nodes if it is {@code serve} or {@code dev}. */
     private void store(final ClassCache cache)
     {
-        final List<ClassCache.Program> programs = new ArrayList<>(List.of(JvmCommandLine.program(Muster.class)));
-        Stream.of(ProcessKind.values()).map(JvmCommandLine::program).forEach(programs::add);
-        programs.parallelStream()
-            .forEach((program) -> cache.create(program, JvmCommandLine.java(JvmCommandLine.QUICK_START), work));
+        final ClassCache.Program[] nodes =
+            Stream.of(ProcessKind.values()).map(JvmCommandLine::program).toArray(ClassCache.Program[]::new);
+        final List<String> linking = JvmCommandLine.java(JvmCommandLine.quickStart(ClassCache.LINKED));
+        final Stream<Runnable> ofCommands = Stream.of(() -> cache.create(
+            JvmCommandLine.program(Muster.class), JvmCommandLine.java(JvmCommandLine.QUICK_START), work, nodes));
+        final Stream<Runnable> ofNodes = Stream.of(nodes).map((node) -> () -> cache.create(node, linking, work));
+        Stream.concat(ofCommands, ofNodes).toList().parallelStream().forEach(Runnable::run);
     }
 
     /** Stops the cluster and deletes its files, also after Ctrl-C. A command that is starting it does so itself. */

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The command line of a replica. The replicas of the first cluster of a test process list their classes, and all later
@@ -40,7 +41,8 @@ final class MasterJvm
     {
         if (++clusters == 2)
         {
-            CACHE.create(PROGRAM, JAVA, CACHE.directory());
+            CACHE.create(
+                PROGRAM, Stream.concat(JAVA.stream(), Stream.of(ClassCache.LINKED)).toList(), CACHE.directory());
         }
     }
 

@@ -50,6 +50,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * command that scanned a table would keep this test from ending.
  */
 @Tag("masters")
+@Tag("clusterless")
 class FullTablesIT
 {
     private static final EngineSettings LIMITS = EngineSettingsParser.ofNewCluster();

@@ -28,6 +28,12 @@ public record ClassCache(Path directory)
     /** The system property with the directory. Without it no cache is used. */
     public static final String PROPERTY = "muster.classCache";
 
+    /**
+     * The flag for a file whose classes are also linked (JEP 483). A JVM loads all of them at its start, so this suits
+     * only a program that uses most of its classes in each run.
+     */
+    public static final String LINKED = "-XX:+AOTClassLinking";
+
     private static final String FILE_FLAG = "-XX:SharedArchiveFile=";
 
     /** A program with a file of its own. @param name of the file, the same for all with the same class path. */
@@ -80,16 +86,18 @@ public record ClassCache(Path directory)
     /**
      * Creates or replaces the file of a program, which takes some seconds. Running processes are not affected.
      *
-     * @param jvm   the command {@code java} and the flags with which the program runs.
-     * @param lists a directory that processes with {@link #listFlag} have written to. Those with the program's main
-     *              class count.
+     * @param jvm    the command {@code java} and the flags with which the program runs, and perhaps {@link #LINKED}.
+     * @param lists  a directory that processes with {@link #listFlag} have written to. Those with the program's main
+     *               class count.
+     * @param hosted programs that can run inside this one. Their lists count too.
      * @throws CodedException FILE_UNWRITABLE, with the last line of the JVM's output.
      */
-    public void create(final Program program, final List<String> jvm, final Path lists)
+    public void create(final Program program, final List<String> jvm, final Path lists, final Program... hosted)
     {
         try
         {
-            final Path classes = Files.write(lists.resolve(program.name() + ".classes"), merge(lists, program));
+            final Path classes = Files.write(lists.resolve(program.name() + ".classes"),
+                merge(lists, Stream.concat(Stream.of(program), Stream.of(hosted)).toList()));
             final Path log = lists.resolve(program.name() + ".log");
             final Path draft = Files.createDirectories(directory).resolve(program.name() + ".tmp");
             final List<String> command = new ArrayList<>(jvm);
@@ -117,7 +125,7 @@ public record ClassCache(Path directory)
     }
 
     /** The JDK numbers the classes of a list, and names the source of those that another class loader has loaded. */
-    private static Set<String> merge(final Path lists, final Program program) throws IOException
+    private static Set<String> merge(final Path lists, final List<Program> programs) throws IOException
     {
         final Set<String> classes = new LinkedHashSet<>();
         try (Stream<Path> files = Files.list(lists))
@@ -125,7 +133,7 @@ public record ClassCache(Path directory)
             for (final Path list : files.filter((file) -> file.toString().endsWith(".list")).toList())
             {
                 final String text = Files.readString(list);
-                if (text.contains(program.mainClass().replace('.', '/')))
+                if (programs.stream().anyMatch((program) -> text.contains(program.mainClass().replace('.', '/'))))
                 {
                     // A process that was killed may have left half a line.
                     text.substring(0, text.lastIndexOf('\n') + 1).lines().filter((line) -> !line.contains(" source: "))
