@@ -58,6 +58,6 @@ final class GameErrors
     private static boolean isHeapFull()
     {
         final Runtime heap = Runtime.getRuntime();
-        return heap.totalMemory() - heap.freeMemory() > heap.maxMemory() / 16 * 15;
+        return heap.totalMemory() - heap.freeMemory() > LastingHeap.BYTES / 16 * 15;
     }
 }

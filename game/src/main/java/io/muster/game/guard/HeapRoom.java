@@ -1,5 +1,7 @@
 package io.muster.game.guard;
 
+import io.muster.game.runner.LastingHeap;
+
 /**
  * Decides if the heap has room for a step. Thread-safe.
  * <p>
@@ -9,7 +11,7 @@ package io.muster.game.guard;
  */
 final class HeapRoom
 {
-    static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+    static final long HEAP_BYTES = LastingHeap.BYTES;
     /** A step or an array below this size is never refused. */
     static final long LARGE_BYTES = HEAP_BYTES / 64;
 
