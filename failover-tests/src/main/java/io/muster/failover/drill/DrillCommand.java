@@ -172,13 +172,13 @@ public final class DrillCommand implements MusterCommand
         final int needsWidth = width(DrillCommand::needs);
         final String format = "%-" + nameWidth + "s  %-" + needsWidth + "s  %s%n";
         out.printf(Locale.ROOT, format, "fault", "needs", "description");
-        FaultCatalog.ALL.forEach(
+        FaultCatalog.WITH_FAMILIES.forEach(
             (fault) -> out.printf(Locale.ROOT, format, fault.name(), needs(fault), fault.description()));
     }
 
     private static int width(final Function<Fault, String> column)
     {
-        return FaultCatalog.ALL.stream().map(column).mapToInt(String::length).max().orElseThrow();
+        return FaultCatalog.WITH_FAMILIES.stream().map(column).mapToInt(String::length).max().orElseThrow();
     }
 
     private static String needs(final Fault fault)
@@ -197,7 +197,7 @@ public final class DrillCommand implements MusterCommand
         {
             faults.put(name, FaultCatalog.named(name).orElseThrow(() -> new ParameterException(spec.commandLine(),
                 "unknown fault " + name + "; the faults are: " +
-                FaultCatalog.ALL.stream().map(Fault::name).collect(Collectors.joining(", ")))));
+                FaultCatalog.WITH_FAMILIES.stream().map(Fault::name).collect(Collectors.joining(", ")))));
         }
         if (faults.isEmpty())
         {

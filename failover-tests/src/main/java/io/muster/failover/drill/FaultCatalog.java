@@ -1,6 +1,7 @@
 package io.muster.failover.drill;
 
 import io.muster.failover.fault.Fault;
+import io.muster.failover.fault.FaultFamily;
 import io.muster.failover.fault.datagram.BlockedDatagrams;
 import io.muster.failover.fault.datagram.HostileDatagrams;
 import io.muster.failover.fault.disk.ClockJump;
@@ -69,6 +70,7 @@ import io.muster.operations.local.ProcessKind;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Lists all faults, in the order in which a drill injects them. */
 final class FaultCatalog
@@ -184,12 +186,30 @@ final class FaultCatalog
         new HostileDatagrams(),
         new HostilePeers());
 
+    /** Each takes less time than its members alone, whose clusters start and stop again and again. */
+    private static final List<Fault> FAMILIES = List.of(
+        new FaultFamily("family-leaders", KillMasters.leader(), new PauseLeader(), PowerCut.all(), new StarvedMachine()),
+        new FaultFamily("family-network",
+            new BlockedDatagrams(), NetworkPartition.leaderWithoutOutgoing(), new SlowLookups(), new ChangedAddress()),
+        new FaultFamily("family-stale-logs", new Corruption(CorruptionKind.LOG_LENGTH_FLIP), new StaleTerm(true)),
+        new FaultFamily("family-quorum", KillMasters.majority(), new StaleTerm(false)),
+        new FaultFamily("family-world", new KillWorldNodeWhileChatting(), new AddShard(), new SinkOutage()),
+        new FaultFamily("family-databases", DatabaseOutage.ofAccounts(), new FullStoreDisk()),
+        new FaultFamily("family-fronts",
+            new KillFrontNode(), PoisonInput.loop(), PoisonInput.memory(), PoisonInput.leak(), PoisonInput.exit()),
+        new FaultFamily("family-server-losses",
+            LoseServer.stopped(), LoseServer.killed(), LoseServer.withoutPower(), LoseServer.withFullDisk()),
+        new FaultFamily("family-server-stalls", StallServer.paused(), StallServer.starved()));
+
+    /** All that {@code --fault} accepts. */
+    static final List<Fault> WITH_FAMILIES = Stream.concat(ALL.stream(), FAMILIES.stream()).toList();
+
     private FaultCatalog()
     {
     }
 
     static Optional<Fault> named(final String name)
     {
-        return ALL.stream().filter((fault) -> fault.name().equals(name)).findFirst();
+        return WITH_FAMILIES.stream().filter((fault) -> fault.name().equals(name)).findFirst();
     }
 }

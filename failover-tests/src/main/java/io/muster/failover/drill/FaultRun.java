@@ -206,6 +206,7 @@ final class FaultRun
         }
         fault.begin(cluster, recorder);
         final long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(settings.seconds());
+        final int injectionsMin = Math.max(settings.injections(), fault.injectionsMin());
         do
         {
             inject(cluster);
@@ -214,7 +215,7 @@ final class FaultRun
             compareAfterwards();
         }
         while (starts.size() < fault.injectionsMax() &&
-            (starts.size() < settings.injections() || System.nanoTime() - untilNs < 0));
+            (starts.size() < injectionsMin || System.nanoTime() - untilNs < 0));
         progress.check(() -> fault.end(cluster, details));
     }
 

@@ -159,6 +159,12 @@ public interface Fault
         return false;
     }
 
+    /** Minimum number of injections in one run. */
+    default int injectionsMin()
+    {
+        return 1;
+    }
+
     /** Maximum number of injections in one run. */
     default int injectionsMax()
     {

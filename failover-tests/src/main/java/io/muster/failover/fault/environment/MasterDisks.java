@@ -173,5 +173,6 @@ public final class MasterDisks implements AutoCloseable
             Await.within(UNMOUNT_MS, () -> SystemTool.succeeds("umount", folder.toString()));
             SystemTool.succeeds("rm", "-f", image(folder));
         });
+        folders.clear(); // Both the cluster and its drill close the disks.
     }
 }

@@ -154,7 +154,7 @@ public final class PoisonInput implements StoreFault
         final Player player = client.player(new PlayerListener()
         {
         });
-        player.login("Mallory" + ++players);
+        player.login("Mallory" + defect + "-" + ++players);
         await(client, () -> player.userId() != 0, "the player could not log in");
         player.rooms().create(PoisonGame.NAME);
         await(client, () -> player.instanceId() != 0, "the player got no room");

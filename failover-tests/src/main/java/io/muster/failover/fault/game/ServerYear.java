@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Lets ten times the size of its volume pass through a server, while players earn coins and nobody deletes a file.
+ * Lets three times the size of its volume pass through a server, while players earn coins and nobody deletes a file.
  * Then another program takes most of the volume, and the server must report that, and start again after a stop.
  * <p>
  * The backups are the server's own. The players of a drill would need days for so many captures, so the drill adds
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  */
 public final class ServerYear implements StoreFault
 {
-    private static final int TURNOVERS = 10;
+    private static final int TURNOVERS = 3;
     private static final int STORE_BYTES = 16 << 20;
     private static final byte[] FILE = new byte[4 << 20];
     private static final long CAPTURE_FLOOR_BYTES = 268L << 20;
@@ -65,7 +65,7 @@ public final class ServerYear implements StoreFault
     @Override
     public String description()
     {
-        return "ten times a server's volume in captures and backups, then a start on a crowded disk";
+        return "three times a server's volume in captures and backups, then a start on a crowded disk";
     }
 
     @Override

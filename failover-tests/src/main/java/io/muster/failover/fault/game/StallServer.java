@@ -15,11 +15,12 @@ import java.util.function.BiFunction;
 /** Keeps a lone server from running while players play and chat. No node, user, game or message may be lost. */
 public final class StallServer implements StoreFault
 {
-    private static final long PAUSED_MS = TimeUnit.MINUTES.toMillis(5);
+    /** Longer than each watchdog, lease and grace time of a server. */
+    private static final long PAUSED_MS = TimeUnit.SECONDS.toMillis(70);
     private static final long STARVED_MS = TimeUnit.SECONDS.toMillis(90);
     private static final double STARVED_CORES = 0.1;
     /** Longer than either fault, so that a deleted user always counts as lost. */
-    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(7);
+    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(4);
 
     private final String name;
     private final String sentence;
@@ -36,7 +37,7 @@ public final class StallServer implements StoreFault
     public static StallServer paused()
     {
         return new StallServer(
-            "serve-paused", "SIGSTOP of a server for five minutes, then SIGCONT", StallServer::pause);
+            "serve-paused", "SIGSTOP of a server for 70 s, then SIGCONT", StallServer::pause);
     }
 
     public static StallServer starved()
