@@ -188,7 +188,8 @@ final class FaultCatalog
 
     /** Each takes less time than its members alone, whose clusters start and stop again and again. */
     private static final List<Fault> FAMILIES = List.of(
-        new FaultFamily("family-leaders", KillMasters.leader(), new PauseLeader(), PowerCut.all(), new StarvedMachine()),
+        new FaultFamily("family-leaders",
+            KillMasters.leader(), new PauseLeader(), PowerCut.all(), new StarvedMachine()),
         new FaultFamily("family-network",
             new BlockedDatagrams(), NetworkPartition.leaderWithoutOutgoing(), new SlowLookups(), new ChangedAddress()),
         new FaultFamily("family-stale-logs", new Corruption(CorruptionKind.LOG_LENGTH_FLIP), new StaleTerm(true)),
