@@ -805,6 +805,8 @@
             <properties>
                 <long.groups>${long}</long.groups>
                 <long.resume>false</long.resume>
+                <!-- .ci/run has two lanes of tests, which run in this directory at the same time. -->
+                <long.lane>all</long.lane>
             </properties>
             <build>
                 <plugins>
@@ -838,6 +840,8 @@
                         <version>${maven.surefire.version}</version>
                         <configuration>
                             <groups>${long.groups}</groups>
+                            <tempDir>failsafe-${long.lane}</tempDir>
+                            <summaryFile>${project.build.directory}/failsafe-reports/summary-${long.lane}.xml</summaryFile>
                             <includes>**/*IT.java, **/*Test.java</includes>
                             <excludes>io/muster/suite/*, **/*$*</excludes>
                             <argLine>${jvm.options} ${long.jvm.options} -Dbroad=true</argLine>

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 final class LongTestGroups
 {
     private static final Pattern GROUP = Pattern.compile("(?m)^\\| `-Dlong=(\\w+)` ");
-    private static final Pattern TAG = Pattern.compile("@Tag\\(\"([^\"]*)\"\\)");
+    /** The tag {@code clusterless} is no group: it lets a class run beside the others. */
+    private static final Pattern TAG = Pattern.compile("@Tag\\(\"(?!clusterless\")([^\"]*)\"\\)");
 
     private final SourceTree tree;
 

@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Applies, scales and upgrades the manifests with the real controllers of Kubernetes. No container runs. */
 @Tag("packages")
+@Tag("clusterless")
 class ControlPlaneIT
 {
     private static final String IMAGE = "registry.example.com/muster:";

@@ -16,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The packages of the archive, as dependencies of programs that know nothing else of Muster. */
 @Tag("packages")
+@Tag("clusterless")
 class SdkPackagesIT
 {
     @TempDir

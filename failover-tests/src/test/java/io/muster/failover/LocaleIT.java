@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Scripts parse the output, so it must not have Arabic digits or a dotless i. */
 @Tag("operators")
+@Tag("clusterless")
 class LocaleIT
 {
     private static final int ENDS_S = 60;

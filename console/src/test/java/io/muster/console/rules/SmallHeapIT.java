@@ -22,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** With a heap of 128 MB, {@code match try} gives a result or a refusal that states the limit. */
 @Tag("operators")
+@Tag("clusterless")
 class SmallHeapIT
 {
     @TempDir

@@ -21,6 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** {@code muster bench directory} reports every number of every engine; with so few users their size means nothing. */
 @Tag("benchmarks")
+@Tag("clusterless")
 class BenchDirectoryIT
 {
     private static final int ENDS_S = 240;

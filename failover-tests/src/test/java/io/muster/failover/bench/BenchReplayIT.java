@@ -16,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** {@code muster bench replay} with the shortest log, whose speeds mean little. */
 @Tag("benchmarks")
+@Tag("clusterless")
 class BenchReplayIT
 {
     private static final int ENDS_S = 200;

@@ -14,6 +14,7 @@ import java.util.List;
 
 /** The conversations find the planted faults of each SDK. */
 @Tag("browser")
+@Tag("clusterless")
 class PlantedFaultsIT
 {
     @Test

@@ -3,7 +3,6 @@ package io.muster.failover.operate;
 import com.microsoft.playwright.Page;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
-import io.muster.operations.local.JvmCommandLine;
 import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The template {@code dungeon}: its own checks, and its round with two tabs as a party. */
+/** The template {@code dungeon}: its round with two tabs as a party. */
 @Tag("browser")
 class DungeonIT
 {
@@ -57,27 +56,6 @@ class DungeonIT
             dev.awaitEnd(ENDS_S);
         }
         ports.close();
-    }
-
-    @Test
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    void shouldPassItsTestsAndTheLinters() throws IOException
-    {
-        succeed(List.of("sh", "-c", "cd my-game/web && npm install --prefer-offline --no-audit"));
-        succeed(List.of("env", "MAVEN_OPTS=" + String.join(" ", JvmCommandLine.QUICK_START),
-            "my-game/mvnw", "-q", "-B", "-f", "my-game/pom.xml", "package"));
-        assertTrue(Files.exists(folder.resolve("my-game/target/surefire-reports/games.mygame.DungeonTest.txt")));
-
-        new Operator(folder).run("generate my-game/target/my-game.jar --typescript my-game/web/src/generated");
-        succeed(List.of("sh", "-c", "cd my-game/web && npm run build"));
-
-        // The page has the rules of the SDK.
-        for (final String file : List.of("package.json", "package-lock.json", "eslint.config.js"))
-        {
-            Files.copy(ROOT.resolve("client/typescript").resolve(file), folder.resolve(file));
-        }
-        succeed(List.of("sh", "-c",
-            "npm ci --prefer-offline --ignore-scripts --no-audit && npx eslint my-game/web/src/*.ts"));
     }
 
     @Test

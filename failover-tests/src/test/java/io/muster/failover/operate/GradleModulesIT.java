@@ -19,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A game in one module of a larger build, with the real Gradle of {@code MUSTER_TEST_GRADLE}. */
 @Tag("packages")
+@Tag("clusterless")
 class GradleModulesIT
 {
     private static final String GRADLE = System.getenv("MUSTER_TEST_GRADLE");

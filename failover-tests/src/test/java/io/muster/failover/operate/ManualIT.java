@@ -26,6 +26,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** The site that the module deploy has built. */
 @Tag("packages")
+@Tag("clusterless")
 class ManualIT
 {
     private static final Path SITE = DevProject.ROOT.resolve("deploy/target/site").normalize();

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 
 /** The property test of typed games, with many declarations. The property {@code muster.firstSeed} gives others. */
 @Tag("browser")
+@Tag("clusterless")
 class DeclarationsIT
 {
     static final int FIRST_SEED = Integer.getInteger("muster.firstSeed", 1);

@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The add-on in the real Godot, without a cluster. Godot reports errors of scripts, and leaks, on standard error. */
 @Tag("engines")
+@Tag("clusterless")
 class GodotIT
 {
     @TempDir

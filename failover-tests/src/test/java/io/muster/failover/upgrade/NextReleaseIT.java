@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The next release acts like this one until the feature level is raised. */
 @Tag("upgrades")
+@Tag("clusterless")
 class NextReleaseIT
 {
     private static final int STEPS = 1_500;

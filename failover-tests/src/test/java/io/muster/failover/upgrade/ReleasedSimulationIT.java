@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Below its own feature level, this build's engine has the digests and the snapshots of the last release. */
 @Tag("upgrades")
+@Tag("clusterless")
 @Timeout(value = 25, unit = TimeUnit.MINUTES) // May build the release.
 class ReleasedSimulationIT
 {

@@ -29,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The replay page, in a real browser. */
 @Tag("browser")
+@Tag("clusterless")
 class ReplayPageIT
 {
     private static final Path CHROMIUM = Path.of("/usr/bin/chromium");

@@ -29,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 /** The contract of accounts on the mock of Couchbase, and what is special there. */
 @Tag("databases")
+@Tag("clusterless")
 class CouchbaseAccountsIT extends AccountContract
 {
     private MockBucket bucket;

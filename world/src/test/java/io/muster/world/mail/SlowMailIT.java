@@ -8,6 +8,7 @@ import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 @Tag("nodes")
+@Tag("clusterless")
 class SlowMailIT
 {
     @Test

@@ -21,6 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** The queues of events in each kind of database. */
 @Tag("databases")
+@Tag("clusterless")
 class EventQueueIT
 {
     private static final int OWNERS = 20;

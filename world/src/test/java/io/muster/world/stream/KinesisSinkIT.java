@@ -35,6 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs the SDK of AWS against Kinesalite, behind a stand-in that throttles, and refuses 30 % of the records. */
 @Tag("databases")
+@Tag("clusterless")
 class KinesisSinkIT
 {
     private final Random random = new Random(1);
