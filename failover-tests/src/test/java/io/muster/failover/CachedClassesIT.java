@@ -34,10 +34,11 @@ class CachedClassesIT
         assumeTrue(ClassCache.ofThisProcess().isPresent(), "the build caches no classes for single tests");
     }
 
+    /** The JDK caches no class of picocli, whose class files are for Java 5. */
     @Test
     void shouldServeTheConsole()
     {
-        expectCached("picocli.CommandLine", Muster.inOwnJvm(FLAGS), "--version");
+        expectCached("io.muster.node.error.CodedException", Muster.inOwnJvm(FLAGS), "--version");
     }
 
     @ParameterizedTest

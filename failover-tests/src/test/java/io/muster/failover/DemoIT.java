@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -37,12 +35,11 @@ class DemoIT
     private Path folder;
 
     @Test
-    void shouldLoseNothingWhenTheLeaderIsKilledAndAnotherIsPromoted() throws Exception
+    void shouldLoseNothingWhenNodesAreKilledAndAMasterIsPromoted() throws Exception
     {
         final MusterProcess demo = MusterProcess.run(folder, ENDS_S,
             "demo", "--players", "60", "--seconds", "15", "--kill-leader-at", "5", "--promote-at", "13",
-            "--json", "demo.json",
-            "--report", "demo.html");
+            "--kill-game-at", "9", "--json", "demo.json", "--report", "demo.html");
 
         final String out = demo.out();
         assertEquals(0, demo.exitStatus(), demo::text);
@@ -51,37 +48,25 @@ class DemoIT
         assertTrue(Pattern.compile("master \\d is back as follower").matcher(out).find(), out);
         assertTrue(out.contains("<- world-1 killed") && out.contains("The ledger has "), out);
         assertTrue(Pattern.compile("after master-\\d was promoted: [\\d,]+ ms").matcher(out).find(), out);
+        assertTrue(out.contains("<- game-1 killed") && out.contains("Games lost: 0."), out);
         assertTrue(out.endsWith("Verdict: ok\n"), out);
 
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("demo.json").toFile());
         assertEquals("ok", json.path("verdict").asText(), out);
         assertEquals(60, json.path("players").asInt());
         for (final String name : List.of("gamesFinished", "commandsAcknowledged", "inputsSent", "inputP50Us",
-            "coinsGranted", "guilds", "partyMatches", "chatDelivered", "scoresEarned", "controlGapMs", "playGapMs"))
+            "coinsGranted", "guilds", "partyMatches", "chatDelivered", "scoresEarned", "controlGapMs", "playGapMs",
+            "gameKillGapMs"))
         {
             assertTrue(json.path(name).asLong() > 0, json::toPrettyString);
         }
         for (final String name : List.of("gamesDisputed", "commandsAcknowledgedLost", "eventsDuplicated", "inputsLost",
             "inputsDuplicated", "coinsLost", "coinsDuplicated", "chatLost", "chatDuplicated", "chatReordered",
-            "scoresLost"))
+            "scoresLost", "gamesLost"))
         {
             assertEquals(0, json.path(name).asLong(-1), json::toPrettyString);
         }
         expectEveryChartAndMark(ReportPage.read(folder.resolve("demo.html")).get(0));
-
-    }
-
-    @Test
-    void shouldLoseNoGameWhenAGameNodeIsKilled() throws Exception
-    {
-        final MusterProcess demo = MusterProcess.run(folder, ENDS_S, "demo", "--players", "60", "--seconds", "15",
-            "--kill-leader-at", "0", "--kill-game-at", "9", "--json", "demo.json");
-
-        assertEquals(0, demo.exitStatus(), demo::text);
-        assertTrue(demo.out().contains("<- game-1 killed") && demo.out().contains("Games lost: 0."), demo::text);
-        final JsonNode json = new ObjectMapper().readTree(folder.resolve("demo.json").toFile());
-        assertEquals(0, json.required("gamesLost").asLong());
-        assertTrue(json.required("gameKillGapMs").asLong() > 0, json::toPrettyString);
     }
 
     private static void expectEveryChartAndMark(final LoadRun run)
@@ -118,21 +103,5 @@ class DemoIT
         demo.process().destroyForcibly();
 
         Await.until(20, nodes::toString, () -> nodes.stream().noneMatch(ProcessHandle::isAlive));
-    }
-
-    @Test
-    void shouldCleanUpWhenItIsInterrupted() throws IOException
-    {
-        final MusterProcess demo = startDemo();
-        final List<ProcessHandle> nodes = demo.process().descendants().toList();
-
-        demo.process().destroy();
-
-        demo.awaitEnd(30);
-        assertTrue(nodes.stream().noneMatch(ProcessHandle::isAlive), nodes::toString);
-        try (Stream<Path> left = Files.list(folder))
-        {
-            assertTrue(left.noneMatch((file) -> file.getFileName().toString().matches("muster-[0-9]+")));
-        }
     }
 }

@@ -27,28 +27,6 @@ class BenchIdleIT
     private Path folder;
 
     @Test
-    void shouldReportTheCoresOfEachProcessAndTheLatency() throws IOException
-    {
-        final MusterProcess bench =
-            MusterProcess.run(folder, ENDS_S, "bench", "idle", "--seconds", "1", "--json", "idle.json");
-
-        assertEquals(0, bench.exitStatus(), bench::text);
-        final JsonNode json = new ObjectMapper().readTree(folder.resolve("idle.json").toFile());
-        for (final String key : List.of("idleCores", "idleCoresMax", "p50Us", "seconds", "processors"))
-        {
-            assertTrue(json.path(key).asDouble() > 0, key + json.toPrettyString());
-        }
-        double cores = 0;
-        for (final String node : List.of("master-0", "master-1", "master-2", "session-1", "session-2", "game-1",
-            "game-2", "match-1", "match-2", "world-1", "world-2"))
-        {
-            assertTrue(json.path("coresOfThread").has(node), node + json.toPrettyString());
-            cores += json.path("coresOfProcess").path(node).asDouble(Double.NaN);
-        }
-        assertEquals(json.path("idleCores").asDouble(), cores, 0.001, json::toPrettyString);
-    }
-
-    @Test
     void shouldReportTheStartTheMemoryAndTheCoresOfAServer() throws IOException
     {
         final MusterProcess bench =

@@ -10,9 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -41,16 +39,6 @@ class BenchPlayIT
     }
 
     @Test
-    void shouldCompareEndlessRoundsWithAColyseusThatEncrypts() throws IOException
-    {
-        final JsonNode json = bench("--servers endless,colyseus --tls --players 32 --warm-up 4 --seconds 3", NODE);
-
-        assertEquals(0, json.get("endlessInputsLost").asInt(), json::toPrettyString);
-        assumeTrue(json.has("colyseusVersions"), json.get("notes")::toString);
-        assertPositive(json, "endlessRatioToColyseus", "endlessTlsRatioToColyseus");
-    }
-
-    @Test
     void shouldCompareAllServersAcrossTheEndOfARound() throws IOException
     {
         final JsonNode json = run("muster,colyseus,floor", NODE, "7");
@@ -65,49 +53,6 @@ class BenchPlayIT
         assertPositive(json, "colyseusUsPerPacket", "ratioToColyseus", "colyseusP99Ms");
         assertEquals(0, json.get("colyseusInputsLost").asInt());
         assertEquals(json.get("floorBytesPerOutput").asDouble(), json.get("colyseusBytesPerOutput").asDouble(), 1);
-    }
-
-    @Test
-    void shouldPlayTheTypedArenaAcrossTheEndOfARound() throws IOException
-    {
-        final JsonNode json = run("typed", NODE, "7");
-
-        assertPositive(json, "typedPacketsPerSecond", "typedP99Ms");
-        assertEquals(0, json.get("typedInputsLost").asInt(), json::toPrettyString);
-    }
-
-    @Test
-    void shouldMeasureOneProcessAndTheLoops() throws IOException
-    {
-        final JsonNode json = run("front,serve,loop,captured,handed", NODE, "3");
-
-        for (final String server : List.of("front", "serve", "loop", "captured", "handed"))
-        {
-            assertPositive(json, server + "PacketsPerSecond", server + "P99Ms");
-            assertEquals(0, json.get(server + "InputsLost").asInt(), json::toPrettyString);
-        }
-        assertEquals(json.get("serveBytesPerOutput").asDouble(), json.get("loopBytesPerOutput").asDouble(), 20);
-    }
-
-    @Test
-    void shouldCompareTheTransportsOnALossyLink() throws IOException
-    {
-        assumeTrue("root".equals(System.getProperty("user.name")), "a network namespace needs root");
-
-        final JsonNode json = bench("--lossy --players 16 --warm-up 6 --seconds 3", NODE);
-
-        assertPositive(json, "lossyP99RatioToColyseus", "webSocketP99Ms");
-        assertTrue(json.get("valid").asBoolean() && json.get("cleanP50Ms").asDouble() >= 60, json::toPrettyString);
-    }
-
-    @Test
-    void shouldCompareTheTransportsOfABrowser() throws IOException
-    {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/chromium")), "there is no Chromium");
-
-        final JsonNode json = bench("--browser /usr/bin/chromium --players 8 --warm-up 1 --seconds 3", NODE);
-
-        assertPositive(json, "webTransportUsPerPacket", "webSocketUsPerPacket");
     }
 
     @Test

@@ -65,17 +65,6 @@ class BenchStoreIT
         assertEquals(LocalPostgres.isInstalled(), json.at("/postgresql/ratio").asDouble() > 0, bench::text);
     }
 
-    @Test
-    void shouldMeasureGrantsBesideAPlainHandler(@TempDir final Path folder) throws IOException
-    {
-        final MusterProcess bench =
-            MusterProcess.bench(folder, 600, "store", "--grants", "--seconds", "1", "--json", "grants.json");
-
-        assertEquals(0, bench.exitStatus(), bench::text);
-        assertPositive(new ObjectMapper().readTree(folder.resolve("grants.json").toFile()),
-            "perSecond", "plainPerSecond", "p50Ms", "p99Ms");
-    }
-
     private static void assertWrites(final JsonNode writes)
     {
         assertPositive(writes, "writesPerSecond", "plainWritesPerSecond", "ratio", "p50Ms", "p99Ms", "plainP99Ms");

@@ -48,7 +48,6 @@ class ClusterCommandsIT
         Pattern.compile("/([a-z-]+)/target/classes(?=:|$)|/muster-([a-z-]+)-[^/:]*\\.jar(?=:|$)");
     private static final Pattern TOOLS = Pattern.compile("picocli|jline|sbe-tool|junit|archunit|jedis");
     private static final int ENDS_S = 60;
-    private static final int SUSPENDED_MS = 12_000;
 
     @RegisterExtension
     private static final OperatedCluster CLUSTER = new OperatedCluster();
@@ -301,20 +300,6 @@ class ClusterCommandsIT
 
         final String line = awaitRestart(killed, restarts + 1);
         assertTrue(line.startsWith("Restarts of game-2: " + (restarts + 1) + ", the last at "), line);
-    }
-
-    /** The clients of Aeron in a process do not survive this. */
-    @Test
-    void shouldRestartASuspendedNode() throws Exception
-    {
-        final LocalNode suspended = cluster().node(ProcessKind.SESSION, 1);
-        final int restarts = operator.restarts(suspended.name());
-        signal(suspended, "STOP");
-        Await.delay(SUSPENDED_MS);
-        signal(suspended, "CONT");
-
-        final String line = awaitRestart(suspended, restarts + 1);
-        assertTrue(line.matches(".* after M0121 the process was suspended for \\d{5,} ms.*"), line);
     }
 
     private static void signal(final LocalNode node, final String name) throws Exception

@@ -85,7 +85,7 @@ class DebuggerIT
             ann.page.keyboard().down("ArrowLeft");
             assertEquals("-1", debugger.awaitStop().variable("dx"));
             ann.page.keyboard().up("ArrowLeft");
-            Await.delay(HOLD_MS);
+            Await.delay(HOLD_MS / 3); // The drill serve-paused stops all threads of a server for longer.
         }
         ann.expect("#notice", "^$");
     }

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,7 +24,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,7 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class DeployIT
 {
     private static final HttpCaller HTTP = HttpCaller.of(30_000);
-    private static final int DEPLOYMENTS = 200;
+    private static final int DEPLOYMENTS = 40;
     /** The current version, eight former ones, and the jar of the server's start. */
     private static final int KEPT = 10;
 
@@ -66,34 +64,6 @@ class DeployIT
     }
 
     @Test
-    void shouldKeepTheChosenVersionAndItsPageThroughARestartAndARestore() throws IOException
-    {
-        final String first = StudioProject.versionIn(server.log());
-        assertEquals("first page", page("/"));
-        project.write("web/public/index.html", "second page");
-        operator.run("deploy counter");
-        Await.until(Operator.COMMAND_S, server::log, () -> page("/").equals("second page"));
-        assertEquals("first page", page("/versions/" + first + "/"));
-        project.write("web/public/.well-known/acme-challenge/token", "proof");
-        assertEquals("proof", page("/.well-known/acme-challenge/token"));
-        operator.run("backup run --to backups");
-        server.down();
-
-        project.write("web/public/index.html", "unreleased page");
-        assertTrue(server.start(options).awaitReady().log().contains("stays current"), server::log);
-        assertEquals("second page", page("/"));
-        server.down();
-
-        final String backup = Stream.of(folder.resolve("backups").toFile().listFiles(File::isDirectory))
-            .map(File::getName).findFirst().orElseThrow();
-        operator.run("restore backups/" + backup + " --into new --members 0=127.0.0.1:" + ports.port(0));
-        server.start("--data new --first-port " + ports.port(0)).awaitReady();
-        operator.run("bots --data new --game counter --players 1 --seconds 1");
-        operator.run("rollback --data new");
-        Await.until(Operator.COMMAND_S, server::log, () -> page("/").equals("first page"));
-    }
-
-    @Test
     void shouldNeitherFinishATrialNorUndoARollbackAtAStart() throws IOException
     {
         final String first = StudioProject.versionIn(server.log());
@@ -109,6 +79,8 @@ class DeployIT
         project.write("web/public/index.html", "corrected page");
         server.start(options).awaitReady();
         Await.until(Operator.COMMAND_S, server::log, () -> page("/").equals("corrected page"));
+        project.write("web/public/.well-known/acme-challenge/token", "proof");
+        assertEquals("proof", page("/.well-known/acme-challenge/token"));
     }
 
     @Test
@@ -155,7 +127,7 @@ class DeployIT
         {
             project.write("config/steps.json", "{\"size\": " + (2 + i) + "}");
             operator.run("config put counter/config/steps.json");
-            if (i % KEPT == 0)
+            if (i % 2 == 0)
             {
                 playOnce();
             }

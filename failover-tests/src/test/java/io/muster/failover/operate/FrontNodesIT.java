@@ -3,14 +3,12 @@ package io.muster.failover.operate;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.fault.game.SampleCopies;
 import io.muster.failover.sdk.Driver;
-import io.muster.failover.sdk.Scenario;
 import io.muster.failover.sdk.ScenarioRun;
 import io.muster.failover.sdk.Sdks;
 import io.muster.failover.shared.TavernJar;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.PortBlock;
 import io.muster.operations.local.ProcessKind;
-import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -35,14 +33,13 @@ class FrontNodesIT
 
     private static PortBlock ports;
     private static Operator operator;
-    private static Path jar;
 
     @BeforeAll
     static void start() throws IOException
     {
         ports = PortBlock.claim();
         operator = new Operator(folder);
-        jar = TavernJar.writeTo(folder);
+        final Path jar = TavernJar.writeTo(folder);
         operator.run(Operator.upCommand(ports, Operator.PATIENT) + " --set session.datagrams=true" +
             " --set mail.url=print --front --games " + folder.relativize(jar) + " --games " +
             folder.relativize(TavernJar.writeSquareTo(folder)) + " --games " +
@@ -56,24 +53,13 @@ class FrontNodesIT
         ports.close();
     }
 
+    /** The conversations check that the other SDKs follow a game too. */
     @Test
-    void shouldLetEachSdkFollowItsGameAndPlayEachScenario() throws IOException
+    void shouldLetAPlayerFollowItsGame()
     {
-        MusterProcess.assumeInstalled("npm");
-        MusterProcess.assumeInstalled("dotnet");
-        final List<Driver> drivers =
-            new Sdks(folder, operator, List.of(jar), "npm", "dotnet").drivers(operator.cluster());
-        try
+        try (Driver driver = new Sdks(folder, operator, List.of()).drivers(operator.cluster()).getFirst())
         {
-            drivers.forEach((driver) -> followGame(new ScenarioRun(driver, operator)));
-            for (final Scenario scenario : Scenario.all().stream().filter((it) -> !it.isLong()).toList())
-            {
-                scenario.play(drivers, operator);
-            }
-        }
-        finally
-        {
-            CloseHelper.closeAll(drivers);
+            followGame(new ScenarioRun(driver, operator));
         }
     }
 

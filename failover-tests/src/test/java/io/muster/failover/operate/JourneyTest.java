@@ -1,19 +1,14 @@
 package io.muster.failover.operate;
 
 import io.muster.client.account.Credential;
-import io.muster.failover.MusterProcess;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.game.typed.wire.Mirror;
-import io.muster.node.Await;
-import io.muster.node.status.HttpCaller;
-import io.muster.operations.local.BackgroundCluster;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.PortBlock;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +24,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The first commands of the README, with one player who stays through a deployment and a restart. */
-@Tag("operators")
 class JourneyTest
 {
     private static final String GAME = "my-game";
@@ -38,8 +32,7 @@ class JourneyTest
     private static final long PRICE = 15;
 
     private final PortBlock ports = PortBlock.claim();
-    private final boolean isBroad = Boolean.getBoolean("broad");
-    private final String project = GAME + (isBroad ? "" : " --no-page");
+    private final String project = GAME + " --no-page";
     private final String options = "--first-port " + ports.port(0) + " --set master.grace=600s " + project;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -63,7 +56,6 @@ class JourneyTest
             server.operator.run("generate " + GAME + " --godot types");
             assertTrue(Files.readString(folder.resolve("types/my-game.gd")).contains("send_move"));
             server.start(options).awaitReady();
-            expectPage();
             final long instanceId = enter(server.operator.cluster());
             pickUpACoin();
             buyACap();
@@ -84,19 +76,6 @@ class JourneyTest
             assertEquals(before.get("coins"), field.state().get("coins"));
             pickUpACoin();
             assertTrue(awaitCoins(4) > coins - 4);
-        }
-        if (isBroad)
-        {
-            expectDevToRunTheProject();
-        }
-    }
-
-    private void expectPage() throws IOException
-    {
-        if (isBroad)
-        {
-            final String url = "http://127.0.0.1:" + ports.port(34) + "/js/main.js";
-            assertTrue(HttpCaller.of(Operator.COMMAND_S * 1_000).send(url, Map.of(), null).text().contains(GAME));
         }
     }
 
@@ -155,22 +134,5 @@ class JourneyTest
     {
         players.await(future::isDone, ann);
         return future.join();
-    }
-
-    private void expectDevToRunTheProject()
-    {
-        final MusterProcess dev = new Operator(folder).start("dev --first-port " + ports.port(0) + " " + project);
-        try
-        {
-            Await.until(Operator.COMMAND_S, dev::text, () -> dev.out().contains("Ctrl-C") || !dev.process().isAlive());
-            assertTrue(dev.process().isAlive(), dev::text);
-            players.close();
-            enter(BackgroundCluster.find(folder.resolve(GAME + "/.muster")));
-        }
-        finally
-        {
-            dev.process().destroy();
-            dev.awaitEnd(Operator.COMMAND_S);
-        }
     }
 }

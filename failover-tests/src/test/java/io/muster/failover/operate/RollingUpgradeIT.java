@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Rolls to the next release while players play. An upgrade cannot be undone, so each test has its own cluster. */
+/** Rolls to the next release while players play. */
 @Tag("upgrades")
 class RollingUpgradeIT
 {
@@ -54,9 +54,14 @@ class RollingUpgradeIT
     }
 
     @Test
-    void shouldContinueARollUnderLoadAfterTheConsoleWasKilled()
+    void shouldResumeARollAndRunMixedBuildsUnderLoadUntilTheUpgradeIsFinal()
     {
-        operator.whilePlayersPlay(this::killTheConsoleAndResume);
+        operator.whilePlayersPlay(() ->
+        {
+            final int restartsBefore = restarts();
+            killTheConsoleAndResume();
+            goBackAndFinalize(restartsBefore);
+        });
     }
 
     private void killTheConsoleAndResume()
@@ -83,18 +88,10 @@ class RollingUpgradeIT
         assertTrue(between.entrySet().stream().anyMatch(after.entrySet()::contains), "none is restarted twice");
     }
 
-    @Test
-    void shouldRunMixedBuildsUnderLoadUntilTheUpgradeIsFinal()
-    {
-        operator.whilePlayersPlay(this::goBackAndFinalize);
-    }
-
     /** A replica whose digest differs from that of the others would stop, and its host would count a restart. */
-    private void goBackAndFinalize()
+    private void goBackAndFinalize(final int restartsBefore)
     {
         final String finalize = "upgrade finalize " + NextRelease.VERSION + " --confirm " + NextRelease.VERSION;
-        final int restartsBefore = restarts();
-        operator.run("roll --all --build next" + QUICKLY);
         operator.run("roll master-0 session-1 --build default" + QUICKLY);
         if (cluster().awaitLeader().spec().number() != 0)
         {

@@ -8,7 +8,6 @@ import io.muster.console.load.run.LoadRun;
 import io.muster.console.load.run.LoadSource;
 import io.muster.failover.MusterProcess;
 import io.muster.node.error.ErrorCode;
-import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.PortBlock;
 import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.AfterEach;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,7 +52,7 @@ class UpAndDownIT
     }
 
     @Test
-    void shouldStartServePlayersAndStop() throws Exception
+    void shouldStartServePlayersStopAndGoBackToABackup() throws Exception
     {
         final String up = operator.up(ports);
         assertTrue(up.contains("Ready after "), up);
@@ -63,9 +61,21 @@ class UpAndDownIT
 
         servePlayers();
         replayTheirCaptureAsLoad();
+        final HeroAccount hero = new HeroAccount(operator);
+        hero.earnACoin();
+        final JsonNode backup = new ObjectMapper().readTree(operator.run("backup run --to backups --json"));
+        assertEquals("[\"store/accounts.db\",\"store/store.db\"]", backup.path("databases").toString());
+        hero.earnACoin();
+        final String members = operator.cluster().members();
 
         assertEquals(nodes + " nodes stopped.\n", operator.run("down"));
         operator.expectError(3, ErrorCode.NOT_UP.code(), "down");
+        operator.run("restore " + backup.path("directory").asText() + " --into data --set-aside --replace-store" +
+            " --members " + members);
+        operator.up(ports);
+        assertEquals(1, hero.coins());
+        hero.earnACoin();
+        assertEquals(2, hero.coins());
     }
 
     private void servePlayers() throws Exception
@@ -87,31 +97,6 @@ class UpAndDownIT
         final LoadRun run = ReportPage.read(folder.resolve("replay.html")).get(0);
         assertEquals(20, run.total(LoadSource::players));
         assertTrue(run.timeline().total().histogramUs(ResponseKind.INPUT).getTotalCount() > 0, bots::text);
-    }
-
-    @Test
-    void shouldKeepCoinsAcrossARestartAndGoBackToABackup() throws IOException
-    {
-        final HeroAccount hero = new HeroAccount(operator);
-        operator.up(ports);
-        hero.earnACoin();
-        final JsonNode backup = new ObjectMapper().readTree(operator.run("backup run --to backups --json"));
-        assertEquals("[\"store/accounts.db\",\"store/store.db\"]", backup.path("databases").toString());
-        final String restore = "restore " + backup.path("directory").asText() + " --into data --set-aside --members ";
-        hero.earnACoin();
-        final String members = operator.cluster().nodes(ProcessKind.MASTER).stream().map(LocalNode::spec)
-            .map((spec) -> spec.number() + "=" + spec.host() + ":" + spec.firstPort()).collect(Collectors.joining(","));
-
-        operator.run("down");
-        operator.up(ports);
-        assertEquals(2, hero.coins());
-
-        operator.run("down");
-        operator.run(restore + members + " --replace-store");
-        operator.up(ports);
-        assertEquals(1, hero.coins());
-        hero.earnACoin();
-        assertEquals(2, hero.coins());
     }
 
     @Test

@@ -124,25 +124,7 @@ class WayBackIT
     }
 
     @Test
-    void shouldContinueTheDatabasesAndTheSpoolOfThisBuild()
-    {
-        stopNow("game-2", "world-2");
-        restart("present", "game-1", "world-1");
-        final TestPlayer ada = enterHall();
-        train(ada, 1);
-        useTheDatabases(ada.player());
-        stopNow("world-1");
-        send(ada, "train");
-        awaitGameNodes("spool_writes", 1);
-
-        restart("default", "game-1", "world-1");
-
-        awaitGameNodes("spool_writes", 0);
-        assertDatabases(2);
-    }
-
-    @Test
-    void shouldStartTheReleaseAfterThisBuildHasRunEverywhere()
+    void shouldContinueTheLogTheDatabasesAndTheSpoolOfThisBuild()
     {
         operator.run("down");
         operator.run(up());
@@ -151,12 +133,16 @@ class WayBackIT
         useTheDatabases(ada.player());
         operator.run("snapshot");
         train(ada, 2);
+        stopNow("world-1", "world-2");
+        send(ada, "train");
+        awaitGameNodes("spool_writes", 1);
         players.logOut();
         operator.run("down");
 
         operator.runWith(release, up());
 
-        assertDatabases(2);
+        awaitGameNodes("spool_writes", 0);
+        assertDatabases(3);
         operator.cluster().nodes().forEach((node) -> assertEquals(0, operator.restarts(node.name()), node::name));
     }
 

@@ -6,11 +6,14 @@ import io.muster.node.disk.FileTrees;
 import io.muster.operations.local.JvmCommandLine;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -19,8 +22,6 @@ public final class MusterBuilds
 {
     /** The release whose processes work together with those of this build. */
     public static final String LAST_RELEASE = "92ab0af9";
-    /** The release before it, whose running cluster this build refuses. */
-    public static final String EARLIER_RELEASE = "93ca4c75";
 
     private static final int BUILD_S = 600;
 
@@ -30,7 +31,7 @@ public final class MusterBuilds
 
     /**
      * Returns the command of a release. The system property {@code release.COMMIT} may name the directory of a build.
-     * Otherwise the release is taken from the history and built once, below {@code target}.
+     * Otherwise the release is taken from the history and built once for all checkouts, which may run at the same time.
      */
     public static Path released(final String commit) throws IOException
     {
@@ -39,7 +40,17 @@ public final class MusterBuilds
         {
             return Path.of(given, "muster").toAbsolutePath();
         }
-        final Path releases = Files.createDirectories(NextRelease.root().resolve("failover-tests/target/releases"));
+        final Path releases =
+            Files.createDirectories(Path.of(System.getProperty("user.home"), ".cache/muster/releases"));
+        try (FileChannel lock = FileChannel.open(releases.resolve(commit + ".lock"), CREATE, WRITE))
+        {
+            lock.lock();
+            return build(releases, commit);
+        }
+    }
+
+    private static Path build(final Path releases, final String commit) throws IOException
+    {
         final Path build = releases.resolve(commit);
         if (Files.notExists(build.resolve("complete")))
         {
