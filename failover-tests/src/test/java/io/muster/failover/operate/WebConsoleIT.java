@@ -454,7 +454,8 @@ class WebConsoleIT
     private void shouldBrowseTheTicksAndTheViews()
     {
         tab.press("branch", "guests.0").expect(".tree", "name Eva").expect(".tree", "suit=SWORDS").inspect("instance")
-            .choose("seat", "spectators").expect(".tree", "hand \\[]").choose("seat", "0").expect(".tree", "SWORDS")
+            .choose("seat", "spectators").expect(".tree", "name Evax 1\\s+tiles")
+            .choose("seat", "0").expect(".tree", "SWORDS")
             .press("branch", "tiles").press("branch", "tiles.:19").expect(".tree", "1999 5997")
             .click("tr:has-text('walk') .row-link").expect(".tree", "1999 0").expect(".tree", "x 1")
             .page.keyboard().press(",");
