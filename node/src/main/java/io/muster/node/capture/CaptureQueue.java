@@ -41,6 +41,11 @@ final class CaptureQueue implements AutoCloseable
     /** Upper bound of the data that is written between two checks. */
     private static final long CHECK_MARGIN_BYTES = 4 << 20;
     private static final long CHECK_MS = 1_000;
+    /**
+     * Chronicle waits this long for another writer to finish the header of a file, by default for ten seconds. There is
+     * no other writer, but a power cut can leave a file without its header.
+     */
+    private static final long OTHER_WRITER_MS = 250;
     /** Chronicle logs irrelevant messages through java.util.logging. Without this reference the level would be lost. */
     private static final Logger CHRONICLE_LOGGER = Logger.getLogger("net.openhft");
 
@@ -90,6 +95,7 @@ final class CaptureQueue implements AutoCloseable
             .rollCycle(LegacyRollCycles.MINUTELY)
             .timeProvider(() -> cycleMs)
             .blockSize(blockBytes)
+            .timeoutMS(OTHER_WRITER_MS)
             .build();
         try
         {
