@@ -29,7 +29,7 @@ public final class CallBenchmark
     /** A server compiles its code for a long time. */
     private static final int WARM_UP_ROUNDS = 32;
     private static final int ACCOUNT_TIMERS = 250;
-    private static final long IDLE_MS = 20_000;
+    private static final long IDLE_MS_MAX = 20_000;
     private static final long REPLY_S_MAX = 120;
     private static final String SOURCE = """
         package bench;
@@ -66,12 +66,14 @@ public final class CallBenchmark
         """;
 
     private final long roundNs;
+    private final long idleMs;
     private final int timers;
     private final ProgressLine progress;
 
     public CallBenchmark(final int seconds, final int timers, final ProgressLine progress)
     {
         roundNs = TimeUnit.SECONDS.toNanos(seconds) / ROUNDS;
+        idleMs = Math.min(IDLE_MS_MAX, 4 * TimeUnit.SECONDS.toMillis(seconds));
         this.timers = timers;
         this.progress = progress;
     }
@@ -164,10 +166,10 @@ public final class CallBenchmark
     private CallReport.Idle idleOf(final long pid, final String state) throws IOException
     {
         progress.begin("measuring the idle server " + state);
-        Await.delay(IDLE_MS / 2);
+        Await.delay(idleMs / 2);
         final Duration before = cpuOf(pid);
-        Await.delay(IDLE_MS);
-        final double cores = cpuOf(pid).minus(before).toMillis() / (double)IDLE_MS;
+        Await.delay(idleMs);
+        final double cores = cpuOf(pid).minus(before).toMillis() / (double)idleMs;
         // The histogram follows a full collection.
         final String histogram = new String(new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), "" + pid, "GC.class_histogram")
