@@ -805,7 +805,7 @@
             <properties>
                 <long.groups>${long}</long.groups>
                 <long.resume>false</long.resume>
-                <!-- .ci/run has two lanes of tests, which run in this directory at the same time. -->
+                <!-- .ci/run has three lanes of tests, which run in this directory at the same time. -->
                 <long.lane>all</long.lane>
             </properties>
             <build>

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 final class LongTestGroups
 {
     private static final Pattern GROUP = Pattern.compile("(?m)^\\| `-Dlong=(\\w+)` ");
-    /** The tag {@code clusterless} is no group: it lets a class run beside the others. */
-    private static final Pattern TAG = Pattern.compile("@Tag\\(\"(?!clusterless\")([^\"]*)\"\\)");
+    /** The tags {@code server} and {@code clusterless} are no groups: they let a class run beside a cluster. */
+    private static final Pattern TAG = Pattern.compile("@Tag\\(\"(?!(?:server|clusterless)\")([^\"]*)\"\\)");
 
     private final SourceTree tree;
 

@@ -23,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The archive has all that a new game, its page and a new client need. */
 @Tag("packages")
+@Tag("server")
 class ArchiveDevIT
 {
     @TempDir

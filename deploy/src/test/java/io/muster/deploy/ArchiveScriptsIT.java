@@ -16,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The scripts of the archive with bad options and odd files. Each case starts Java several times. */
 @Tag("packages")
+@Tag("clusterless")
 class ArchiveScriptsIT
 {
     @TempDir

@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks the Dockerfile and the compose file without a container engine. */
 @Tag("packages")
+@Tag("clusterless")
 class DockerIT
 {
     @Test

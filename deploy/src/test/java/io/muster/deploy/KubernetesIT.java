@@ -40,6 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks the output of kustomize without a cluster. */
 @Tag("packages")
+@Tag("clusterless")
 class KubernetesIT
 {
     private static final String POD_ADDRESS = "10.1.2.3";

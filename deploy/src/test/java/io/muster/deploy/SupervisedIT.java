@@ -45,16 +45,18 @@ class SupervisedIT
             machine.await(BOTS + " --seconds 2");
             assertEquals("", machine.run("pgrep -af " + NAME.replace("-", "[-]") + " || true"));
 
+            // The last masters would wait for a quorum until the end of their grace time.
+            machine.run("sed -i s/90s/5s/ /etc/systemd/system/muster-master@.service; systemctl daemon-reload");
             checkRestore(machine, NODES, "systemctl start muster-backup", "/var/lib/muster/backups",
                 documented("packages.md", "### Restore the units"));
         }
     }
 
-    /** A unit that fails at each start must come up by itself after the repair. */
+    /** A unit that fails at each start must come up by itself after the repair, also after a slowed start. */
     private static void checkRepair(final SystemdMachine machine)
     {
         machine.run("chown -R root: /var/lib/muster/match-1; systemctl restart muster-match@1");
-        machine.await("[ $(systemctl show -P NRestarts muster-match@1) -gt 10 ]");
+        machine.await("[ $(systemctl show -P NRestarts muster-match@1) -gt 5 ]");
         assertEquals("",
             machine.run("journalctl -u muster-match@1 -p err -o cat | grep -v ' ERROR ' | grep Z || true"));
         machine.run("journalctl -u muster-match@1 -p err | grep 'ERROR.*M0'; chown -R muster: /var/lib/muster");

@@ -22,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("packages")
+@Tag("clusterless")
 class SystemdIT
 {
     private static final String INSTALLED = "/opt/muster/current/";

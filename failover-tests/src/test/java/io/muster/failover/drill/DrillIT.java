@@ -1,10 +1,6 @@
 package io.muster.failover.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.Muster;
-import io.muster.failover.MusterProcess;
-import io.muster.node.Await;
-import io.muster.operations.local.JvmCommandLine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,14 +10,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
-import static io.muster.failover.drill.DrillProcess.END_S;
 import static io.muster.failover.drill.DrillProcess.assertNothingIsLost;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The drills of masters, networks, games and servers, and the soaks. */
+/** The drills of masters, networks and games, and the soak of a cluster. */
 @Tag("drills")
 class DrillIT
 {
@@ -38,9 +31,7 @@ class DrillIT
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "family-network", "family-stale-logs", "family-server-losses", "family-server-stalls", "hostile-datagrams",
-        "login-storm", "region-cut" })
+    @ValueSource(strings = { "family-network", "family-stale-logs", "hostile-datagrams", "login-storm", "region-cut" })
     void shouldLoseNothing(final String fault) throws IOException
     {
         assertNothingIsLost(folder, fault);
@@ -69,37 +60,9 @@ class DrillIT
         assertTrue(row.path("playGapMaxMs").asInt() > 100, "the gap includes the reconnect: " + row);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = { "--servers 1 --seed 2", "--dungeon --seed 7" })
-    void shouldLoseNothingInTwoRoundsOfASoak(final String options) throws IOException
-    {
-        final JsonNode row = DrillProcess.run(folder, "--soak --injections 2 " + options);
-
-        assertEquals("ok", row.path("verdict").asText(), row::toPrettyString);
-        assertTrue(row.path("injected").asInt() >= 2 && row.path("resources").size() > 0, row::toPrettyString);
-    }
-
     @Test
-    void shouldNameTheSettingThatAServerRejects() throws IOException
+    void shouldLoseNothingInTwoRoundsOfASoak() throws IOException
     {
-        final JsonNode row = DrillProcess.run(folder, "--soak --servers 1 --set foo=1");
-
-        assertTrue(row.toString().contains("M0103"), row::toPrettyString);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = { false, true })
-    void shouldLeaveNoServerAfterASignal(final boolean isKilled)
-    {
-        final List<String> command = Muster.inOwnJvm(JvmCommandLine.QUICK_START);
-        command.addAll(List.of("drill", "--fault", "serve-kill"));
-        final MusterProcess drill = MusterProcess.start(folder, command);
-        final ProcessHandle parent = drill.process().toHandle();
-        Await.until(END_S, drill::text, () -> drill.text().contains("starting") && parent.children().count() > 0);
-        final ProcessHandle server = parent.children().findFirst().orElseThrow();
-
-        assertTrue(isKilled ? parent.destroyForcibly() : parent.destroy());
-
-        Await.until(END_S, () -> "the end of the server", () -> server.info().command().isEmpty());
+        DrillProcess.assertSoakLosesNothing(folder, "--dungeon --seed 7");
     }
 }

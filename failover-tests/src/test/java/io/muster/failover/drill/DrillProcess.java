@@ -43,6 +43,14 @@ final class DrillProcess
         return row;
     }
 
+    static void assertSoakLosesNothing(final Path folder, final String options) throws IOException
+    {
+        final JsonNode row = run(folder, "--soak --injections 2 " + options);
+
+        assertEquals("ok", row.path("verdict").asText(), row::toPrettyString);
+        assertTrue(row.path("injected").asInt() >= 2 && row.path("resources").size() > 0, row::toPrettyString);
+    }
+
     /** Returns the result, or skips the test if this machine cannot inject the fault. The report gets the output. */
     static JsonNode run(final Path folder, final String options) throws IOException
     {

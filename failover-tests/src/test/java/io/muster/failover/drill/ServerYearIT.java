@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 @Tag("disks")
+@Tag("server")
 class ServerYearIT
 {
     @Test

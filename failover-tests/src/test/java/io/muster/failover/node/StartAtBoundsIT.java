@@ -46,6 +46,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * covers all pairs. A process may refuse bounds that need too much memory, but that does not count as a start.
  */
 @Tag("nodes")
+@Tag("server")
 class StartAtBoundsIT
 {
     private static final int START_S = 60;

@@ -23,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A folder with a jar under {@code muster serve}, as systemd runs it. */
 @Tag("operators")
+@Tag("server")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class BuiltProjectIT
 {

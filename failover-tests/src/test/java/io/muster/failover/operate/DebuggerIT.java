@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Breakpoints in {@code muster dev} and in replays. {@code -Dhold.seconds=600} makes the holds longer. */
 @Tag("browser")
+@Tag("server")
 class DebuggerIT
 {
     /** Longer than each watchdog, lease and grace time. */

@@ -30,6 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The releases of a studio on one server. */
 @Tag("operators")
+@Tag("server")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class DeployIT
 {

@@ -25,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The first steps of a new user: {@code muster new}, {@code muster dev}, two tabs, and changes of the game. */
 @Tag("browser")
+@Tag("server")
 class DevIT
 {
     private static final int ENDS_S = DevProject.ENDS_S;

@@ -34,6 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** {@code muster serve --domain} with an authority on loopback. */
 @Tag("operators")
+@Tag("server")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class DomainIT
 {

@@ -23,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The template {@code dungeon}: its round with two tabs as a party. */
 @Tag("browser")
+@Tag("server")
 class DungeonIT
 {
     private static final Path ROOT = Path.of(System.getProperty("muster.root")).toAbsolutePath();

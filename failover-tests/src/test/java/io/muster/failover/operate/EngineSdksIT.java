@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Each SDK for engine servers, in a real process of {@code muster serve}. */
 @Tag("engines")
+@Tag("server")
 class EngineSdksIT
 {
     private static final List<String> PROBED = List.of(

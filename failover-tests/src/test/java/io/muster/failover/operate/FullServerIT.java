@@ -37,6 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A server whose four places are taken. Players reconnect only while the test polls their client. */
 @Tag("operators")
+@Tag("server")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class FullServerIT
 {

@@ -23,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The template {@code godot-server} in the real Godot: two clients queue, play on a warm server, and are paid. */
 @Tag("engines")
+@Tag("server")
 class GodotServerIT
 {
     @TempDir

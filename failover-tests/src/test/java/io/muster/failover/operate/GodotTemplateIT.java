@@ -19,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The project of {@code muster new --client godot} in the real Godot, beside its page in a browser. */
 @Tag("engines")
+@Tag("server")
 class GodotTemplateIT
 {
     @Test

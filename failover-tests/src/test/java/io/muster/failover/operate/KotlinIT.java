@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The template {@code kotlin} with the real Gradle, which {@code MUSTER_TEST_GRADLE} names. */
 @Tag("browser")
+@Tag("server")
 class KotlinIT
 {
     private static final String GRADLE = System.getenv("MUSTER_TEST_GRADLE");
@@ -32,7 +32,7 @@ class KotlinIT
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void shouldPlayMoveAndReplay() throws IOException
+    void shouldPlayChangeAndReplay() throws IOException
     {
         Assumptions.assumeTrue(GRADLE != null, "MUSTER_TEST_GRADLE is not set");
         MusterProcess.assumeInstalled("npm");
@@ -51,8 +51,7 @@ class KotlinIT
             {
                 develop(project);
                 project.stop();
-                moveOnACluster(project);
-                serve(project);
+                project.succeed(List.of("sh", "-c", "cd my-game && sh gradlew --quiet test"));
             }
             finally
             {
@@ -119,42 +118,5 @@ class KotlinIT
             () -> findings.stream().allMatch(project.dev.err()::contains));
         assertFalse(project.dev.err().contains("Shop.odds"), project.dev::text);
         Files.writeString(project.root.resolve(SERVICE), source);
-    }
-
-    private void serve(final DevProject project) throws IOException
-    {
-        try (OperatedServer server = new OperatedServer(folder); Chromium browser = new Chromium())
-        {
-            server.start("--data served --first-port " + project.ports.port(0) + " my-game").awaitReady();
-            try (ConsoleTab cy = browser.open("http://127.0.0.1:" + project.ports.port(34) + "/"))
-            {
-                cy.enter("name", "Cyd").click("#create").expect("#notice", "Cyd70 has arrived");
-            }
-        }
-    }
-
-    private void moveOnACluster(final DevProject project) throws IOException
-    {
-        final Operator operator = new Operator(folder);
-        final Path jar = project.root.resolve("target/deploy/game.jar");
-        try
-        {
-            operator.up(project.ports);
-            project.succeed(MusterProcess.inShell("true", "deploy", "my-game", "--no-page"));
-            final MusterProcess bots = operator.start("bots --games " + jar + " --players 2 --seconds 30");
-            Await.until(DevProject.ENDS_S, bots::text, () -> operator.run("instances").contains("my-game"));
-            Await.delay(TimeUnit.SECONDS.toMillis(2));
-            final String id = operator.run("instances --json").replaceFirst("(?s).*?\"id\" ?: ?\"?(\\d+).*", "$1");
-            operator.run("move " + id);
-
-            assertEquals(0, bots.awaitEnd(DevProject.ENDS_S).exitStatus(), bots::text);
-            final String replay = operator.run("replay instance data/game-1 --also data/game-2 --instance " + id);
-            assertTrue(replay.contains("journal continues") && replay.contains("identical to the live run"), replay);
-        }
-        finally
-        {
-            operator.downIfUp();
-        }
-        project.succeed(List.of("sh", "-c", "cd my-game && sh gradlew --quiet test"));
     }
 }

@@ -36,6 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A page that no bundle could hold, through deployments, a restart, backups, a restore and a rollback. */
 @Tag("operators")
+@Tag("server")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class LargePageIT
 {

@@ -20,6 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 /** A page of a new project that is reloaded, duplicated, left for a long time, or has lost its storage. */
 @Tag("browser")
+@Tag("server")
 class ReturningPageIT
 {
     private static final Path ROOT = Path.of(System.getProperty("muster.root")).toAbsolutePath();

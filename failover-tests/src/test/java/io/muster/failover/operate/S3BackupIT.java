@@ -30,6 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The backups of a server in SeaweedFS. */
 @Tag("operators")
+@Tag("server")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class S3BackupIT
 {

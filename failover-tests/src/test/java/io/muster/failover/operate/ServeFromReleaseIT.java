@@ -2,28 +2,13 @@ package io.muster.failover.operate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.muster.client.Player;
-import io.muster.client.account.Credential;
-import io.muster.client.call.CallRefusedException;
-import io.muster.codecs.RefusalCode;
 import io.muster.failover.node.TestCluster;
-import io.muster.failover.node.TestPlayer;
 import io.muster.failover.sdk.Sdks;
-import io.muster.game.typed.wire.Mirror;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.Await;
-import io.muster.node.BuildVersion;
 import io.muster.node.disk.FileTrees;
-import io.muster.operations.local.PortBlock;
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,23 +18,16 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
@@ -65,48 +43,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * ones have format 1. {@code facts/next.json} has what the release showed after one more move in each game.
  */
 @Tag("upgrades")
+@Tag("server")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
-class ServeFromReleaseIT
+class ServeFromReleaseIT extends OnFrozenFolder
 {
-    private static final Path FROZEN =
-        Path.of(System.getProperty("muster.root"), "replay-tools/src/test/resources/releases");
     /** The players that have created the further games. Hal and Ian exist only on the server of level 7. */
     private static final Set<String> HOSTS = Set.of("Dan", "Fay", "Gil", "Hal", "Ian");
     private static final Set<String> DURABLE_GAMES = Set.of("duel", "dice");
-
-    private final PortBlock ports = PortBlock.claim();
-
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    private Path folder;
-    private OperatedServer server;
-    private Operator operator;
-    private TestCluster players;
-    private JsonNode facts;
-
-    /** @param mirror null in a game of bytes. */
-    private record Device(TestPlayer received, Mirror mirror)
-    {
-        Player player()
-        {
-            return received.player();
-        }
-
-        String state()
-        {
-            return mirror == null ? received.state(0) : mirror.state().toString();
-        }
-
-        void send(final DirectBuffer input)
-        {
-            player().input(input, 0, input.capacity());
-        }
-    }
-
-    @AfterEach
-    void stop()
-    {
-        CloseHelper.closeAll(players, server, ports);
-    }
 
     @ParameterizedTest
     @CsvSource({ "93ca4c75/server.zip, 6", "92ab0af9/server.zip, 7" })
@@ -122,7 +65,7 @@ class ServeFromReleaseIT
         rollBackAndForth(ada);
         move(ada, 4);
         move(cyd, 40);
-        assertEquals("Dover", ada.mirror.state().get("port"));
+        assertEquals("Dover", ada.mirror().state().get("port"));
 
         finalizeUpgrade(level);
         server.down();
@@ -130,7 +73,7 @@ class ServeFromReleaseIT
 
         move(ada, 5);
         move(cyd, 50);
-        assertEquals("Emden", ada.mirror.state().get("port"));
+        assertEquals("Emden", ada.mirror().state().get("port"));
         accept(bob, 1);
         rollBackAndForth(ada);
         awaitBalances(ada, Map.of("gold", 125L, "gems", 39L, "corn", 3L));
@@ -172,7 +115,7 @@ class ServeFromReleaseIT
         server.down();
         serve();
         HOSTS.stream().filter(devices::containsKey).map(devices::get).forEach((host) -> host.send(
-            host.mirror == null ? new UnsafeBuffer(new byte[]{ 'r' }) : host.mirror.input("move", Map.of(), 0)));
+            host.mirror() == null ? new UnsafeBuffer(new byte[]{ 'r' }) : host.mirror().input("move", Map.of(), 0)));
 
         devices.forEach((player, device) ->
         {
@@ -224,38 +167,6 @@ class ServeFromReleaseIT
         assertWithdrawsRelics(3, Map.of("gold", 100L, "relic", 5L));
     }
 
-    /** The guild has five relics, of which Lou has deposited two after the snapshot. Kim has two relics left. */
-    @Test
-    void shouldLetAGuildOfAClusterThatWasNotStrictWithdrawItsOldDeposits() throws IOException
-    {
-        unpack("92ab0af9/not-strict.zip");
-        try
-        {
-            operator.up(ports, Stream.concat(
-                Operator.PATIENT.stream(), Stream.of("master.logTerm=256k", "master.segment=256k")).toList());
-            operator.awaitReady();
-            players = new TestCluster(operator.cluster());
-            finalizeUpgrade(7);
-
-            assertWithdrawsRelics(5, Map.of("gold", 100L, "relic", 7L));
-        }
-        finally
-        {
-            operator.downIfUp();
-        }
-    }
-
-    private void assertWithdrawsRelics(final int count, final Map<String, Long> balances)
-    {
-        final Device kim = login("Kim");
-        resultOf(kim.player().guild().withdraw("relic", count));
-
-        awaitBalances(kim, balances);
-        final Throwable refusal =
-            assertThrows(CompletionException.class, () -> resultOf(kim.player().guild().deposit("relic", 1)));
-        assertEquals(RefusalCode.ASSET_NOT_TRADABLE, ((CallRefusedException)refusal.getCause()).code());
-    }
-
     private void start(final String archive) throws IOException
     {
         unpack(archive);
@@ -271,24 +182,6 @@ class ServeFromReleaseIT
             operator.run("restore " + folder.relativize(backups.filter(Files::isDirectory).findFirst().orElseThrow()) +
                 " --into data --members 0=127.0.0.1:" + ports.port(0));
         }
-    }
-
-    private void unpack(final String archive) throws IOException
-    {
-        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(FROZEN.resolve(archive))))
-        {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry())
-            {
-                final Path file = folder.resolve(entry.getName());
-                Files.createDirectories(file.getParent());
-                Files.copy(zip, file);
-                // A server refuses secrets that other users can read.
-                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-            }
-        }
-        facts = new ObjectMapper().readTree(folder.resolve("facts/keys.json").toFile());
-        server = new OperatedServer(folder);
-        operator = server.operator;
     }
 
     private void serveAndConnect()
@@ -307,32 +200,17 @@ class ServeFromReleaseIT
     {
         final JsonNode seat = facts.get("seats").get(name);
         final Device device = login(name);
-        if (device.mirror != null)
+        if (device.mirror() != null)
         {
             // The game sends a whole state when a new client acknowledges that it has none.
-            players.await(device.mirror::isAckDue, device.received);
-            device.send(device.mirror.ack());
+            players.await(device.mirror()::isAckDue, device.received());
+            device.send(device.mirror().ack());
         }
-        players.await(() -> device.mirror == null ? !device.state().isEmpty() : device.mirror.tick() > 0);
+        players.await(() -> device.mirror() == null ? !device.state().isEmpty() : device.mirror().tick() > 0);
         assertEquals(seat.get("instanceId").asLong(), device.player().instanceId());
         assertEquals(seat.get("seat").asInt(), device.player().seat());
         assertEquals(seat.get("state").asText(), device.state());
         return device;
-    }
-
-    private String gameOf(final String player)
-    {
-        return facts.path("seats").path(player).path("game").asText();
-    }
-
-    /** The tokens of the recording have expired, so the player shows the secret of its device. */
-    private Device login(final String name)
-    {
-        final TestPlayer player = players.beginLogin(
-            name, Credential.device(name.repeat(11).substring(0, 32).getBytes(StandardCharsets.US_ASCII)));
-        final Mirror mirror = gameOf(name).equals("dice") ? null : player.mirrorStates();
-        players.await(player::isWelcome, player);
-        return new Device(player, mirror);
     }
 
     /** The timer has paid the corn, the expired offer has returned its gems, and the job has had its late run. */
@@ -383,40 +261,14 @@ class ServeFromReleaseIT
 
     private void move(final Device device, final long expectedMiles)
     {
-        final Object before = device.mirror.state().get("miles");
-        device.send(device.mirror.input("move", Map.of(), 0));
-        players.await(() -> !before.equals(device.mirror.state().get("miles")));
-        assertEquals(expectedMiles, device.mirror.state().get("miles"));
-    }
-
-    /** The start has already raised data from below level 7 to the newest level. */
-    private void finalizeUpgrade(final int recordedLevel)
-    {
-        final String before = operator.run("upgrade status");
-        assertTrue(before.contains("has feature level " + (recordedLevel < 7 ? FeatureLevel.NEWEST : 7)), before);
-        if (recordedLevel < 7)
-        {
-            return;
-        }
-        final String after = operator.run(
-            "upgrade finalize " + BuildVersion.NAME + " --without-backup --confirm " + BuildVersion.NAME);
-        assertTrue(after.contains("feature level " + FeatureLevel.NEWEST), after);
-    }
-
-    private void awaitBalances(final Device device, final Map<String, Long> balances)
-    {
-        Await.until(Operator.COMMAND_S, () -> balances + " instead of " + resultOf(device.player().store().balances()),
-            () -> resultOf(device.player().store().balances()).equals(balances));
+        final Object before = device.mirror().state().get("miles");
+        device.send(device.mirror().input("move", Map.of(), 0));
+        players.await(() -> !before.equals(device.mirror().state().get("miles")));
+        assertEquals(expectedMiles, device.mirror().state().get("miles"));
     }
 
     private String call(final Device device, final String method, final String arguments)
     {
         return resultOf(device.player().services().call("farm." + method, arguments));
-    }
-
-    private <T> T resultOf(final CompletableFuture<T> call)
-    {
-        players.await(call::isDone);
-        return call.join();
     }
 }

@@ -33,6 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** One process of {@code muster serve}, as its operator and browsers see it. */
 @Tag("operators")
+@Tag("server")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ServeIT
 {

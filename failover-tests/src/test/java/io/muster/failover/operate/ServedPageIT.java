@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** The page of a new project with the files of an engine, behind a proxy that has the game below {@code /coins/}. */
 @Tag("browser")
+@Tag("server")
 class ServedPageIT
 {
     private static final Path ROOT = Path.of(System.getProperty("muster.root")).toAbsolutePath();

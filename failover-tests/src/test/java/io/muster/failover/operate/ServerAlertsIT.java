@@ -36,6 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The alerts of one server, in its commands, its metrics, its notifications, and its console behind a proxy. */
 @Tag("browser")
+@Tag("server")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ServerAlertsIT
 {

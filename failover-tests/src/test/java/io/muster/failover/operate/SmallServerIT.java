@@ -29,6 +29,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** A server on a small virtual machine, whose clock is set and whose temporary directory is cleaned. */
 @Tag("operators")
+@Tag("server")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class SmallServerIT
 {

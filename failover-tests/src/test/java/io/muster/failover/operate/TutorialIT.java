@@ -21,6 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Follows {@code docs/tutorial.md}: applies its diffs, runs its commands, and plays the result in a browser. */
 @Tag("browser")
+@Tag("server")
 class TutorialIT
 {
     private static final Pattern DIFF = Pattern.compile("(?s)```diff\n(\\S+)\n(.*?)```");

@@ -134,9 +134,8 @@ class UnityIT
             start("web", Sdks.webSocketUrl(operator.cluster()));
             for (final Scenario scenario : Scenario.all())
             {
-                final boolean isForCSharp = scenario.marks().contains("cs") ||
-                    scenario.marks().stream().allMatch("long"::equals);
-                if (isForCSharp && !scenario.steps().contains("ada hasDatagrams ~> true"))
+                final boolean isForCSharp = scenario.marks().contains("cs") || scenario.marks().isEmpty();
+                if (isForCSharp && !scenario.isLong() && !scenario.steps().contains("ada hasDatagrams ~> true"))
                 {
                     scenario.play(List.of(driver), operator);
                 }

@@ -8,11 +8,10 @@ import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,14 +46,12 @@ class UpgradeFromReleaseIT
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = { false, true })
+    @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // May build the release.
-    void shouldRollFromTheLastReleaseAndFinalizeWhilePlayersPlay(final boolean isStrict) throws IOException
+    void shouldRollFromTheLastReleaseAndFinalizeWhilePlayersPlay() throws IOException
     {
         final Path release = MusterBuilds.released(MusterBuilds.LAST_RELEASE);
-        operator.runWith(release,
-            Operator.upCommand(ports, Operator.PATIENT) + (isStrict ? " --set master.strict=true" : ""));
+        operator.runWith(release, Operator.upCommand(ports, Operator.PATIENT));
         MusterBuilds.installPresent(operator.data().resolve("builds/present"));
         final HeroAccount hero = new HeroAccount(operator);
         hero.earnACoin();

@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A real server with its file of secrets, from a receipt to its refund, and with a request to the studio's host. */
 @Tag("operators")
+@Tag("server")
 class PurchasesIT
 {
     private static final long WAIT_S = 180;
