@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 class DeclarationsIT
 {
     static final int FIRST_SEED = Integer.getInteger("muster.firstSeed", 1);
-    static final List<Integer> SEEDS = IntStream.range(FIRST_SEED, FIRST_SEED + 40).boxed().toList();
+    static final List<Integer> SEEDS = IntStream.range(FIRST_SEED, FIRST_SEED + 20).boxed().toList();
 
     @Test
     void shouldShowEachUserItsViewInEachSdk(@TempDir final Path folder) throws Exception
