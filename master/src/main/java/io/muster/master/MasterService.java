@@ -70,6 +70,7 @@ final class MasterService implements ClusteredService
     private final LinkRefusalSender refusals;
     private final OperatorReplySender operatorReplies;
     private final ElectionHooks elections;
+    private final Consumer<String> warnings;
     private final SettingsPublisher settingsPublisher;
     private final boolean isAlone;
     private final ClockWatch clockWatch;
@@ -124,6 +125,7 @@ final class MasterService implements ClusteredService
         operatorReplies = new OperatorReplySender(engine.operationReply(), engine.deployments());
         witness = new Witness(settings.peerIds(), settings.isWitnessRequired);
         this.elections = elections;
+        this.warnings = warnings;
         settingsPublisher = new SettingsPublisher(settings.node.all, settings.engine,
             new LogClient(settings.aeronDir, settings.members, settings.member), settings.memory::require, warnings);
         memoryWatch = new MemoryWatch(settings.memory, settings.engine, warnings);
@@ -385,6 +387,8 @@ final class MasterService implements ClusteredService
     /** A scheduled snapshot waits while the leader changes. */
     private int pollSchedule(final boolean isLeader, final long nowNs)
     {
+        handover.giveWayIf(elections.damagedLog(), isLeader && settings.members.all().size() > 1, warnings, nowNs);
+
         return handover.isActive() ? 0 : snapshotScheduler.poll(isLeader, nowNs);
     }
 

@@ -419,7 +419,7 @@ public final class Replica implements AutoCloseable
             .controlTermBufferSparse(true)
             .epochClock(MonotonicEpochClock.INSTANCE)
             .nanoClock(RunClock.INSTANCE)
-            .errorHandler(new DiskErrorHandler(repeatedErrors.before(onError)));
+            .errorHandler(new DiskErrorHandler(elections.damagedLog().before(repeatedErrors.before(onError))));
     }
 
     private AeronArchive.Context archiveClientContext()

@@ -3,6 +3,7 @@ package io.muster.master.election;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.muster.master.handover.DamagedLog;
 import io.muster.master.handover.NominationDelay;
 
 import java.util.function.LongConsumer;
@@ -16,13 +17,15 @@ import java.util.stream.Stream;
  * @param nominationDelay determines the candidate of a handover.
  * @param watch           detects a consensus module that waits forever.
  * @param agent           must be attached to the launched module.
+ * @param damagedLog      must get the errors of the archive.
  */
-public record ElectionHooks(NominationDelay nominationDelay, ConsensusWatch watch, ConsensusAgent agent)
+public record ElectionHooks(
+    NominationDelay nominationDelay, ConsensusWatch watch, ConsensusAgent agent, DamagedLog damagedLog)
 {
     /** Creates the objects for one process. */
     public ElectionHooks()
     {
-        this(new NominationDelay(), new ConsensusWatch(), new ConsensusAgent());
+        this(new NominationDelay(), new ConsensusWatch(), new ConsensusAgent(), new DamagedLog());
     }
 
     /** Lets a consensus module use them. @param isPortClosed true for the consensus endpoint of a dead member. */

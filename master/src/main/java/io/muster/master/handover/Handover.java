@@ -7,6 +7,7 @@ import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.settings.MasterMembers.ReplicaPort;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Carries out a requested change of the leader. Every replica sets its {@link NominationDelay} when it applies the
@@ -120,6 +121,24 @@ public final class Handover implements AutoCloseable
         }
         return change.isPromotion() ?
             witness.isAppliedBy(change.memberId(), position) : witness.isAppliedByAny(position);
+    }
+
+    /**
+     * Starts an election without a request, in which this replica is the last candidate, if its log is damaged.
+     *
+     * @param warnings receives an error code and a sentence for the operator.
+     */
+    public void giveWayIf(
+        final DamagedLog log, final boolean isLeader, final Consumer<String> warnings, final long nowNs)
+    {
+        if (log.mustGiveWay(isLeader, nowNs) && !isActive())
+        {
+            delay.nominateLast(nowNs + CHOICE_NS);
+            if (trigger.fire(termId))
+            {
+                warnings.accept(log.onGaveWay(nowNs));
+            }
+        }
     }
 
     private void choose(final LeaderChange change, final long untilNs)

@@ -33,6 +33,8 @@ class CorruptionIT
 {
     private static final int SEGMENT_BYTES = 64 * 1024;
     private static final long FIRST_ENTRY_END = 96;
+    /** No checksum covers the header of a frame, or the gap before the next one. */
+    private static final long IN_FIRST_ENTRY = 50;
 
     @TempDir
     static Path dir;
@@ -143,8 +145,25 @@ class CorruptionIT
     {
         final int member = stopAFollower();
         final long base = firstLogFile(member);
-        flip(archive(member).resolve(logId(member) + "-" + base + ".rec"), 3_000);
+        final Path file = archive(member).resolve(logId(member) + "-" + base + ".rec");
+        flip(file, 3_000);
         recover(member, base >= new SnapshotFiles(dirOf(member)).positions().get(0) - 3_000);
+        flip(file, 3_000);
+    }
+
+    @Test
+    void shouldCopyTheLogOfAnotherReplicaWhenThatOfTheLeaderHasAFlippedBit()
+    {
+        final int leader = cluster.awaitLeader();
+        final int member = stopAFollower();
+        final Path file = archive(leader).resolve(logId(leader) + "-0.rec");
+        flip(file, IN_FIRST_ENTRY);
+        cutOff(cluster(member).resolve(NodeStateFile.FILENAME), 20);
+
+        recover(member, true);
+
+        assertTrue(cluster.member(leader).output().contains("M0147"), cluster::output);
+        flip(file, IN_FIRST_ENTRY);
     }
 
     private int stopAFollower()
