@@ -33,6 +33,7 @@ public final class LoginStorm implements Fault
     private static final int PLAYERS = 10_000;
     private static final int LOGINS_OPEN_MAX = 200;
     private static final long WAIT_MAX_MS = 180_000;
+    private static final long RETURN_MS_MAX = 15_000;
     private static final long DOWN_MS = 3_000;
 
     private final ObjectNode figures = JsonNodeFactory.instance.objectNode();
@@ -104,6 +105,7 @@ public final class LoginStorm implements Fault
     public void preparePlayers(final PlayerSimulationSettings players)
     {
         LoseServer.stopped().preparePlayers(players);
+        players.timeoutNs = TimeUnit.MILLISECONDS.toNanos(WAIT_MAX_MS);
     }
 
     @Override
@@ -138,6 +140,10 @@ public final class LoginStorm implements Fault
                 cluster.addViolation(players.stream().filter((player) -> player.state() != PlayerState.ATTACHED)
                     .count() + " players are not back, " + crowd.closed + " of them logged out, and " + crowd.replaced +
                     " have lost their users");
+            }
+            if (returnMs > RETURN_MS_MAX)
+            {
+                cluster.addMissedBound("the players needed " + returnMs + " ms to return");
             }
             figures.put("playersReturned", PLAYERS).put("returnMs", returnMs);
             return "the last of " + PLAYERS + " players was back " + returnMs + " ms after the server was ready";
