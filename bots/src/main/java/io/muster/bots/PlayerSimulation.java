@@ -56,6 +56,8 @@ public final class PlayerSimulation implements AutoCloseable
     /** With a schedule, the time until the next check is a part of each round trip. */
     private static final long SCHEDULE_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    /** The first handshake of TLS takes seconds on a busy machine, but a node may also be unreachable. */
+    private static final long CONNECT_NS = 15 * SECOND_NS;
 
     /** The instances of this run by their ids in the scripts. */
     final Long2LongHashMap scriptInstances = new Long2LongHashMap(0);
@@ -267,10 +269,12 @@ public final class PlayerSimulation implements AutoCloseable
         }
     }
 
-    /** True while the players that have reached a node still wait for the first reply to a request for a seat. */
+    /** True while the players still connect, or wait for the first reply to a request for a seat. */
     public boolean isBeginning()
     {
-        return !hasFirstReply && players.stream().anyMatch(ProfilePlayer::isEntering);
+        return !hasFirstReply && (players.stream().anyMatch(ProfilePlayer::isEntering) ||
+            nowNs - startNs < CONNECT_NS && connections.stream().map(Player::state)
+            .anyMatch((state) -> state == PlayerState.WAITING || state == PlayerState.CONNECTING));
     }
 
     /** True if, after {@link #stopPlaying}, all players have logged out or given up. Scripts may end earlier. */

@@ -276,6 +276,18 @@ class PlayerSimulationTest
     }
 
     @Test
+    void shouldNotBeginWhileThePlayersConnect()
+    {
+        simulation = simulationOf(1, "arena");
+
+        simulation.poll(clock.cycle());
+        assertTrue(simulation.isBeginning());
+
+        await(() -> !simulation.isBeginning());
+        assertTrue(simulation.hasFirstReply);
+    }
+
+    @Test
     void shouldDeclareARunWithoutGamesVoid()
     {
         simulation = simulationOf(2, "arena");
