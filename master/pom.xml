@@ -11,6 +11,10 @@
     <artifactId>muster-master</artifactId>
     <name>Muster master</name>
 
+    <properties>
+        <long.jvm.options>-XX:+UseSerialGC</long.jvm.options>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.muster</groupId>

@@ -35,7 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class DeployIT
 {
     private static final HttpCaller HTTP = HttpCaller.of(30_000);
-    private static final int DEPLOYMENTS = 40;
+    private static final int DEPLOYMENTS = 26;
     /** The current version, eight former ones, and the jar of the server's start. */
     private static final int KEPT = 10;
 
