@@ -13,6 +13,7 @@
 
     <properties>
         <sbe.output>${project.build.directory}/generated-sources/sbe</sbe.output>
+        <test.processes>2</test.processes>
     </properties>
 
     <dependencies>

@@ -12,6 +12,10 @@
     <name>Muster game API</name>
     <description>The interfaces that authors of games implement, and the rehearsal for their unit tests.</description>
 
+    <properties>
+        <test.processes>2</test.processes>
+    </properties>
+
     <dependencies>
         <!-- The only dependency that a game gets, so that the jar of a game contains nothing of the nodes. -->
         <dependency>

@@ -11,6 +11,10 @@
     <artifactId>muster-server</artifactId>
     <name>Muster server</name>
 
+    <properties>
+        <test.processes>2</test.processes>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.muster</groupId>
