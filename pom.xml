@@ -134,7 +134,7 @@
         <maven.shade.version>3.6.2</maven.shade.version>
         <checkstyle.version>14.6.0</checkstyle.version>
         <!-- A commit all of whose files pass Checkstyle. Move it on when the linter gets slow: see checks/pom.xml. -->
-        <lint.since>a35ad79ab</lint.since>
+        <lint.since>47cfbd522</lint.since>
 
         <!--
             The only definition of the flags that every JVM of Muster needs. Tests get them by argLine below; ./muster and
@@ -884,7 +884,6 @@
             </activation>
             <properties>
                 <long.groups>any()</long.groups>
-                <lint.since>none</lint.since>
             </properties>
         </profile>
     </profiles>
