@@ -12,10 +12,13 @@ cp -r "$source"/{src,plain,test,README.md,package.json,package-lock.json,tsconfi
 # This also builds the SDK, by its script "prepare".
 npm ci --prefer-offline --no-audit --no-fund
 PATH="$PWD/node_modules/.bin:$PATH"
-npm run --silent lint
-# The library for Unity's web builds, with a name in place of the macro of Emscripten.
-sed 's/{{{.*}}}/callback/' "$source/../csharp/Unity/WebGL/Muster.jslib" |
-    eslint --stdin --stdin-filename Muster.js --rule 'no-var: off'
+if [[ "${LINT:-true}" == true ]]
+then
+    npm run --silent lint
+    # The library for Unity's web builds, with a name in place of the macro of Emscripten.
+    sed 's/{{{.*}}}/callback/' "$source/../csharp/Unity/WebGL/Muster.jslib" |
+        eslint --stdin --stdin-filename Muster.js --rule 'no-var: off'
+fi
 node --no-warnings test/versions.mjs
 node --no-warnings test/connection.mjs
 node --no-warnings test/values.mjs

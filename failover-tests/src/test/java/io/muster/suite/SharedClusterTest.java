@@ -1,11 +1,16 @@
 package io.muster.suite;
 
 import io.muster.failover.shared.SdksTest;
+import org.junit.jupiter.api.ClassDescriptor;
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.ClassOrdererContext;
 import org.junit.platform.suite.api.BeforeSuite;
+import org.junit.platform.suite.api.ConfigurationParameter;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 import java.io.IOException;
+import java.util.Comparator;
 
 /**
  * The tests of the shared cluster, in one process. They often wait, so the other process runs the simulation meanwhile.
@@ -13,8 +18,21 @@ import java.io.IOException;
  */
 @Suite
 @SelectPackages("io.muster.failover.shared")
+@ConfigurationParameter(
+    key = ClassOrderer.DEFAULT_ORDER_PROPERTY_NAME, value = "io.muster.suite.SharedClusterTest$SdksLast")
 final class SharedClusterTest
 {
+    static final class SdksLast implements ClassOrderer
+    {
+        @Override
+        public void orderClasses(final ClassOrdererContext context)
+        {
+            context.getClassDescriptors().sort(Comparator
+                .comparing((final ClassDescriptor it) -> it.getTestClass() == SdksTest.class)
+                .thenComparing((it) -> it.getTestClass().getName(), Comparator.reverseOrder()));
+        }
+    }
+
     private SharedClusterTest()
     {
     }

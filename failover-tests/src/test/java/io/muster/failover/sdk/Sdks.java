@@ -36,12 +36,21 @@ public final class Sdks
     /** Starts the builds side by side, for the programs among npm, dotnet and mono that are given and installed. */
     public Sdks(final Path folder, final Operator operator, final List<Path> jars, final String... programs)
     {
+        this(false, folder, operator, jars, programs);
+    }
+
+    /** @param lints true to run the linters too, at a low priority, in the time that other tests leave. */
+    public Sdks(
+        final boolean lints, final Path folder, final Operator operator, final List<Path> jars,
+        final String... programs)
+    {
         this.folder = folder;
         jars.forEach((jar) ->
             operator.run("generate " + jar + " --typescript " + app() + " --csharp " + folder.resolve("dotnet")));
         final String runtime = List.of(programs).contains("mono") ? "mono" : "";
         Stream.of(programs).filter((it) -> !it.equals("mono") && MusterProcess.isInstalled(it)).forEach((program) ->
-            builds.put(program, MusterProcess.start(folder, List.of("bash",
+            builds.put(program, MusterProcess.start(folder, List.of(
+            "nice", "-n", lints ? "10" : "0", "env", "LINT=" + lints, "bash",
             CLIENT.resolve(program.equals("npm") ? "typescript/test/install.sh" : "csharp/Tests~/build.sh").toString(),
             folder.resolve(program).toString(), runtime))));
     }

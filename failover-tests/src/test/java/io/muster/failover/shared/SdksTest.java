@@ -42,7 +42,7 @@ public class SdksTest
     private static Sdks sdks;
     private List<Driver> drivers = List.of();
 
-    /** Starts the builds, unless they run. The suite calls this first, so that no idle cluster waits for them. */
+    /** Starts the builds, unless they run. The suite calls this first, and runs this class last. */
     @BeforeAll
     public static void startBuilds() throws IOException
     {
@@ -51,7 +51,7 @@ public class SdksTest
             folder = Files.createTempDirectory("muster-sdks-");
             declaredJar = TavernJar.writeDeclaredTo(folder, SEEDS, writeSamples());
             final List<Path> jars = List.of(TavernJar.writeTo(folder), declaredJar);
-            sdks = new Sdks(folder, new Operator(folder), jars, "npm", "dotnet");
+            sdks = new Sdks(true, folder, new Operator(folder), jars, "npm", "dotnet");
         }
     }
 
