@@ -3,6 +3,7 @@ package io.muster.master.engine.area;
 import io.muster.codecs.ArrivalKind;
 import io.muster.codecs.AttributesMessageEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatHandedOverDecoder;
@@ -577,7 +578,8 @@ final class Journeys implements JourneyKeeper
         final int targetInstance = instances.byId(travellers.get(member, TARGET));
         final long causeId = cause == NONE ? 0 : users.id(cause);
         report(firstWith(member), causeId, code);
-        for (int record = travellers.byJourney.first(id); record != NONE; record = travellers.byJourney.first(id))
+        final int last = isAtFault && directories.settings().level().has(Capability.ONE_BEHAVIOUR) ? cause : NONE;
+        for (int record = firstBefore(last, id); record != NONE; record = firstBefore(last, id))
         {
             final int user = travellers.user(record);
             final boolean isOffered = travellers.isIn(record, ARRIVING) && targetInstance != closing;
@@ -603,6 +605,17 @@ final class Journeys implements JourneyKeeper
         {
             seats.endIfEmpty(targetInstance);
         }
+    }
+
+    /**
+     * Returns a member of a journey, and a certain user only if no other is left. The end of its ticket ends those of
+     * its party, which would count as cancelled while they still travel.
+     */
+    private int firstBefore(final int lastUser, final long id)
+    {
+        final int first = travellers.byJourney.first(id);
+
+        return first != NONE && travellers.user(first) == lastUser && next(first) != NONE ? next(first) : first;
     }
 
     /** Gives the code to the game, the party or the service that has asked. */

@@ -257,6 +257,29 @@ class FromAnAreaTest
         assertEquals(List.of("NONE", "TICKET_STALE", "NONE"), it.toMatch.take());
     }
 
+    @ParameterizedTest
+    @CsvSource({ "8, 1, STORE_AWAY", "8, 2, STORE_AWAY", "7, 1, TICKET_CANCELLED" })
+    void shouldTellAWholePartyWhyAGameHasDeclinedOneMember(final int level, final int declined, final String ofSecond)
+    {
+        it.log.raiseFeatureLevel(level);
+        it.enter(1, 2);
+        it.party(1, 1, 2);
+        final SubmitPartyTicketEncoder ticket =
+            new SubmitPartyTicketEncoder().wrapAndApplyHeader(it.buffer, 0, it.header);
+        ticket.queuesCount(1).next().queue(TravelFixture.QUEUE);
+        it.request(1, ticket.limit());
+        it.place(1, 2);
+        it.start(2);
+        it.handOver(1);
+        it.handOver(2);
+        it.forget();
+
+        it.game((batch) -> batch.declined(2, declined, RefusalCode.STORE_AWAY));
+
+        assertEquals(List.of("1 ticket STORE_AWAY", "2 ticket " + ofSecond),
+            it.toPlayers.take().stream().filter((line) -> line.contains("ticket")).sorted().toList());
+    }
+
     @Test
     void shouldKeepTheTicketsOfAPartyWhoseMemberEntersAnArea()
     {
