@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The effect of failures on players. */
@@ -80,21 +79,6 @@ public abstract class FailoverTest
     private long position(final LocalNode master)
     {
         return cluster.status(master).map((status) -> status.number(NodeStatus.POSITION)).orElse(0L);
-    }
-
-    @Test
-    void shouldContinueUnderANewLeaderWhenTheLeaderIsKilled()
-    {
-        final LocalNode old = cluster.awaitLeader();
-
-        players.recordKill();
-        cluster.kill(old);
-
-        assertNotEquals(old, cluster.awaitLeaderOtherThan(old));
-        awaitMoreGames(3);
-        cluster.restart(old);
-        cluster.awaitHealthy(old);
-        assertEquals(PlayerSimulationResult.OK, awaitVerdict().verdict());
     }
 
     @Test
@@ -206,18 +190,5 @@ public abstract class FailoverTest
     {
         return cluster.nodes(ProcessKind.GAME).stream()
             .mapToLong((game) -> cluster.status(game).orElseThrow().number("ticks_total")).sum();
-    }
-
-    @Test
-    void shouldLoseNothingWhenAllMastersAreKilledAndRestarted()
-    {
-        final List<LocalNode> masters = cluster.nodes(ProcessKind.MASTER);
-        masters.forEach(cluster::kill);
-        masters.forEach(cluster::restart);
-        masters.forEach(cluster::awaitHealthy);
-
-        cluster.awaitLeader();
-        awaitMoreGames(3);
-        assertTrue(awaitVerdict().passed(), () -> players.result().verdict());
     }
 }

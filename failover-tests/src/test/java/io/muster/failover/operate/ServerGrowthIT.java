@@ -36,7 +36,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The way from one server to three, by the steps of {@code docs/operating/server.md}. Each has a loopback address. */
 @Tag("operators")
-@Tag("server")
 class ServerGrowthIT
 {
     private final PortBlock ports = PortBlock.claim();
