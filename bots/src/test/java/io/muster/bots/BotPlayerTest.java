@@ -89,6 +89,16 @@ class BotPlayerTest
     }
 
     @Test
+    void shouldAskAgainWhileItsBlocksAreUnknown()
+    {
+        servers.roomRefusals.add(RefusalCode.BLOCKS_UNKNOWN);
+
+        start(1, (bot) -> assertTrue(bot.joinOrCreate("tag", new byte[0]).isOpen()));
+
+        assertEquals(PlayerSimulationResult.OK, verdict());
+    }
+
+    @Test
     void shouldKeepWaitingForATicketWhoseMatchesFailOnTheWay()
     {
         start(1, (bot) ->

@@ -199,11 +199,11 @@ final class ScriptedBot implements Bot
         }
     }
 
-    /** No game node has room while the only node restarts. */
+    /** No game node has room while the only node restarts. Blocks are unknown after a login with a slow store. */
     private static boolean isPassing(final RefusalCode code)
     {
         return code == RefusalCode.GAME_NODE_LOST || code == RefusalCode.INSTANCE_UNAVAILABLE ||
-            code == RefusalCode.GAME_NODES_FULL ||
+            code == RefusalCode.GAME_NODES_FULL || code == RefusalCode.BLOCKS_UNKNOWN ||
             Stream.of(RefusalClass.TEMPORARY, RefusalClass.LOST_RACE, RefusalClass.OUTAGE, RefusalClass.OVERLOAD)
             .anyMatch((kind) -> kind.has(code));
     }
