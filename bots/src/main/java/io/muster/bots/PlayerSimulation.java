@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +59,8 @@ public final class PlayerSimulation implements AutoCloseable
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     /** The first handshake of TLS takes seconds on a busy machine, but a node may also be unreachable. */
     private static final long CONNECT_NS = 15 * SECOND_NS;
+    /** The longest wait for a game of two players. */
+    private static final long PAIR_NS = 60 * SECOND_NS;
 
     /** The instances of this run by their ids in the scripts. */
     final Long2LongHashMap scriptInstances = new Long2LongHashMap(0);
@@ -83,6 +86,7 @@ public final class PlayerSimulation implements AutoCloseable
     private int storms;
     private long nowNs;
     private long startNs;
+    private boolean hasPair;
     private long playedNs;
     private int started;
     private boolean isStarted;
@@ -269,12 +273,25 @@ public final class PlayerSimulation implements AutoCloseable
         }
     }
 
-    /** True while the players still connect, or wait for the first reply to a request for a seat. */
+    /** True while a stop would make the run void: the players still connect, or wait for their first game. */
     public boolean isBeginning()
     {
-        return !hasFirstReply && (players.stream().anyMatch(ProfilePlayer::isEntering) ||
+        return lacksPair() || !hasFirstReply && (players.stream().anyMatch(ProfilePlayer::isEntering) ||
             nowNs - startNs < CONNECT_NS && connections.stream().map(Player::state)
             .anyMatch((state) -> state == PlayerState.WAITING || state == PlayerState.CONNECTING));
+    }
+
+    /** A result counts only if a second player confirms it. */
+    private boolean lacksPair()
+    {
+        if (hasPair || settings.gamesMin == 0 || settings.players < 2 || nowNs - startNs >= PAIR_NS)
+        {
+            return false;
+        }
+        final long[] seats = connections.stream().mapToLong(Player::instanceId).filter((id) -> id != 0).toArray();
+        hasPair = LongStream.of(seats).distinct().count() < seats.length;
+
+        return !hasPair;
     }
 
     /** True if, after {@link #stopPlaying}, all players have logged out or given up. Scripts may end earlier. */

@@ -288,6 +288,20 @@ class PlayerSimulationTest
     }
 
     @Test
+    void shouldNotBeVoidIfItStopsRightAfterItsBeginning()
+    {
+        final PlayerSimulationSettings settings = settingsOf(2, "arena");
+        settings.loginsPerSecond = 2;
+        settings.finishMaxNs = TimeUnit.SECONDS.toNanos(30);
+        simulation = new PlayerSimulation(settings);
+        simulation.poll(clock.cycle());
+
+        await(() -> !simulation.isBeginning());
+
+        assertEquals(PlayerSimulationResult.OK, finish().verdict());
+    }
+
+    @Test
     void shouldDeclareARunWithoutGamesVoid()
     {
         simulation = simulationOf(2, "arena");
