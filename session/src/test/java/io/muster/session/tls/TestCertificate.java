@@ -1,5 +1,7 @@
 package io.muster.session.tls;
 
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -7,9 +9,8 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Base64;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,6 +24,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 public record TestCertificate(String cert, String key, SSLContext trusting)
 {
     private static final char[] PASSWORD = "changeit".toCharArray();
+    /** The search for a key of RSA with keytool's 3,072 bits can take many seconds. */
+    private static final Map<String, String> KEY_BITS = Map.of("RSA", "2048", "EC", "384", "Ed25519", "255");
 
     /** Creates a certificate. @param algorithm of its key, such as {@code EC}. */
     public static TestCertificate create(final Path directory, final String algorithm)
@@ -32,7 +35,8 @@ public record TestCertificate(String cert, String key, SSLContext trusting)
         final Process keytool = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-J-XX:TieredStopAtLevel=1",
             "-J-XX:+UseSerialGC", "-genkeypair", "-alias", "node",
-            "-keyalg", algorithm, "-dname", "CN=localhost", "-ext", "san=ip:127.0.0.1", "-storetype", "PKCS12",
+            "-keyalg", algorithm, "-keysize", KEY_BITS.get(algorithm),
+            "-dname", "CN=localhost", "-ext", "san=ip:127.0.0.1", "-storetype", "PKCS12",
             "-keystore", storeFile.toString(), "-storepass", new String(PASSWORD)).inheritIO().start();
         assertTrue(keytool.waitFor(5, TimeUnit.MINUTES), "keytool hangs");
 
