@@ -8,7 +8,6 @@ import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.recovery.InvalidatedSnapshots;
 import io.muster.node.Await;
 import io.muster.operations.find.Records;
-import io.muster.operations.find.Replicas;
 import io.muster.operations.local.ClusterPlan;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -201,7 +201,7 @@ class StartFromReleaseIT
             cluster.start();
             for (final LocalNode master : cluster.nodes())
             {
-                final Records records = new Records(new Replicas(cluster, List.of(master)));
+                final Records records = new Records((query) -> ask(cluster, master, query));
                 Await.until(60, () -> "level " + level, () -> records.byId("settings", LEVEL)
                     .filter((row) -> row.path("value").asInt() == level).isPresent());
                 assertEquals(isConverted,
@@ -212,6 +212,20 @@ class StartFromReleaseIT
             release.run(Stream.concat(Stream.of("replay", "verify"),
                 plan.nodes().stream().map((it) -> plan.data().resolve(it.name()).toString())).toArray(String[]::new));
         }
+    }
+
+    /** A master gives a query up after two seconds, such as during an election, and no other one may reply here. */
+    private static byte[] ask(final LocalCluster cluster, final LocalNode master, final byte[] query)
+    {
+        final AtomicReference<byte[]> reply = new AtomicReference<>();
+        Await.until(60, master::logText, () ->
+        {
+            assertTrue(master.isAlive(), master::logText);
+            cluster.query(master, query).ifPresent(reply::set);
+            return reply.get() != null;
+        });
+
+        return reply.get();
     }
 
     /** The conversion raises the level, and adds the limits that the old level did not have. */
