@@ -284,7 +284,8 @@ public final class PlayerSimulation implements AutoCloseable
     /** A result counts only if a second player confirms it. */
     private boolean lacksPair()
     {
-        if (hasPair || settings.gamesMin == 0 || settings.players < 2 || nowNs - startNs >= PAIR_NS)
+        if (hasPair || settings.gamesMin == 0 || settings.players < 2 || nowNs - startNs >= PAIR_NS ||
+            players.stream().allMatch(ProfilePlayer::isDone))
         {
             return false;
         }

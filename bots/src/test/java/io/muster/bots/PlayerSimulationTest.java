@@ -302,6 +302,23 @@ class PlayerSimulationTest
     }
 
     @Test
+    void shouldNotWaitForAGameOfPlayersThatHaveGivenUp()
+    {
+        final PlayerSimulationSettings settings = settingsOf(2, "arena");
+        settings.timeoutNs = TimeUnit.SECONDS.toNanos(1);
+        simulation = new PlayerSimulation(settings);
+        final long startNs = clock.nowNs();
+
+        do
+        {
+            simulation.poll(clock.cycle());
+        }
+        while (simulation.isBeginning());
+
+        assertTrue(clock.nowNs() - startNs < TimeUnit.SECONDS.toNanos(30));
+    }
+
+    @Test
     void shouldDeclareARunWithoutGamesVoid()
     {
         simulation = simulationOf(2, "arena");
