@@ -44,7 +44,6 @@ public final class SqlDatabase implements AutoCloseable
     private HikariDataSource pool;
     private boolean isClosed;
     /** The file of SQLite since the first migration. */
-    private volatile boolean hasConnected;
     private volatile FileIdentity file;
     private volatile Migration migration;
 
@@ -208,15 +207,13 @@ public final class SqlDatabase implements AutoCloseable
             final long pausedNs = RunClock.INSTANCE.pausedNs();
             try (Connection connection = pool().getConnection())
             {
-                hasConnected = true;
                 return transact(connection, isWrite, work);
             }
             catch (final SQLException ex)
             {
                 final DatabaseException error = SqlErrors.of(url, ex, false);
-                // The first connection of a process loads the driver and TLS, and may take longer without any failure.
-                final boolean isConnecting =
-                    !hasConnected && ex instanceof SQLTransientConnectionException && ex.getCause() == null;
+                // On a busy machine, a connection with TLS and a password may take longer without any failure.
+                final boolean isConnecting = ex instanceof SQLTransientConnectionException && ex.getCause() == null;
                 final boolean isLate = error.failure() == Failure.AWAY && wasHeldUp.test(pausedNs);
                 if (error.failure() != Failure.CONTENDED && !isConnecting && !isLate || attempt == ATTEMPTS_MAX)
                 {
