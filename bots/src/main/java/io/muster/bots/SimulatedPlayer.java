@@ -219,6 +219,11 @@ final class SimulatedPlayer implements ProfilePlayer, PlayerListener
         {
             pause(0);
         }
+        else if (step == PlayerStep.QUEUED)
+        {
+            // Nobody is matched during an outage, so the wait begins anew.
+            become(step);
+        }
     }
 
     @Override
