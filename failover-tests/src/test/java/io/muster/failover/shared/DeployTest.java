@@ -43,8 +43,8 @@ class DeployTest
         assertTrue(operator.runRemote("deploy counter --dry-run").contains("could not play counter: state.sum"));
 
         final OperationClient operations = new OperationClient(operator.cluster());
-        final long interrupted =
-            operations.begin(OperationRequest.of(OperationKind.DEPLOY, OperationTarget.CLUSTER, "killed")).id();
+        final long interrupted = operations.begin(OperationRequest
+            .of(OperationKind.DEPLOY, OperationTarget.CLUSTER, "killed").withOptions("&leaseMs=1000")).id();
         Await.until(Operator.COMMAND_S, () -> "a pause", () -> operations.find(interrupted).state().equals("paused"));
         operator.runRemote("rollback");
         assertEquals("cancelled", operations.find(interrupted).state());

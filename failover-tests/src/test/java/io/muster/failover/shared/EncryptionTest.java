@@ -4,15 +4,17 @@ import io.muster.failover.operate.KeyFileSteps;
 import io.muster.failover.operate.Operator;
 import io.muster.node.key.Encryption;
 import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.nio.file.Files;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A cluster whose log began without encryption turns it on and off, while players play. */
+/** A cluster whose log began without encryption turns it on, promotes a follower and turns it off, under play. */
 @OnSharedCluster
 class EncryptionTest
 {
@@ -29,8 +31,10 @@ class EncryptionTest
                 KeyFileSteps.take(nodes, secret, Encryption.ACCEPT, Encryption.SEND, Encryption.REQUIRE);
 
                 assertTrue(operator.run("status").contains("Traffic: encryption = require on all nodes"));
-                assertTrue(operator.run("promote " + operator.follower() + " --wait 2m --timeout 2m --yes")
-                    .contains(" leads (term "));
+                final LocalNode follower = operator.follower();
+                assertTrue(operator.run("promote " + follower + " --wait 2m --timeout 2m --yes")
+                    .contains(follower + " leads (term "));
+                assertEquals(follower.name(), nodes.awaitLeader().name());
             }
             finally
             {

@@ -7,7 +7,6 @@ import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.Test;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The players' verdict is that nothing was lost, and nothing happened twice. */
@@ -29,24 +28,6 @@ class LeaderTest
             Await.until(Operator.COMMAND_S, () -> "a new process of " + leader,
                 () -> operator.restarts(leader.name()) > restarts);
             awaitTermAfter(operator, term); // Any master may win, also the restarted one.
-        });
-    }
-
-    @Test
-    void shouldMakeAPromotedFollowerTheLeaderAndLoseNothing(final SharedCluster cluster)
-    {
-        final Operator operator = cluster.operator;
-        operator.whilePlayersPlay(() ->
-        {
-            final long term = term(operator);
-
-            final LocalNode follower = operator.follower();
-
-            final String out = operator.run("promote " + follower + " --wait 2m --timeout 2m --yes");
-
-            assertTrue(out.contains(follower + " leads (term "), out);
-            awaitTermAfter(operator, term);
-            assertEquals(follower.name(), operator.cluster().awaitLeader().name());
         });
     }
 

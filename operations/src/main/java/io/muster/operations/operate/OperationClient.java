@@ -180,11 +180,11 @@ public final class OperationClient implements Operations
     /** Returns the id of the operation. */
     private long submit(final OperationRequest request)
     {
-        final JsonNode reply = send("/operations?" + request.query() + switch (request.kind())
+        final JsonNode reply = send("/operations?" + switch (request.kind())
         {
             case PROMOTE, DEMOTE, DRAIN, KICK, CLOSE_INSTANCE, MOVE -> "";
-            default -> "&leaseMs=" + LEASE_MS + "&executor=" + executor();
-        });
+            default -> "leaseMs=" + LEASE_MS + "&executor=" + executor() + "&";
+        } + request.query());
         if (reply.path("code").asText().equals("OPERATION_KEY_REUSED"))
         {
             throw new CodedException(ErrorCode.KEY_REUSED,
