@@ -393,7 +393,7 @@
             <type name="length" primitiveType="uint32" maxValue="65536"/>
             <type name="varData" length="0" primitiveType="uint8"/>
         </composite>
-        <composite name="subjectString" semanticType="CREDENTIAL_MALFORMED" description="An e-mail address, or the name of an issuer: at most 254 bytes of UTF-8">
+        <composite name="subjectString" semanticType="CREDENTIAL_MALFORMED" description="An e-mail address, or the name of an issuer: at most 254 bytes of UTF-8, which are not captured">
             <type name="length" primitiveType="uint16" maxValue="254"/>
             <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
         </composite>
@@ -3227,6 +3227,8 @@
         <field name="keyEpoch" id="8" type="int32" description="Rises when the account is logged out everywhere"/>
         <field name="code" id="9" type="RefusalCode"/>
         <field name="isCreated" id="10" type="BooleanType"/>
+        <field name="credentialId" id="14" type="int64" sinceVersion="8" description="The credential that has logged in, or to which the token was issued"/>
+        <field name="isStale" id="15" type="BooleanType" sinceVersion="8" description="TRUE if the credential is too old for a change of the account"/>
         <data name="name" id="11" type="nameString"/>
         <data name="token" id="12" type="credentialSecret"/>
         <data name="detail" id="13" type="reasonString" description="As in CallRefused"/>
@@ -3259,6 +3261,7 @@
         <field name="guildPermissions" id="21" type="uint16" description="A bit for each GuildPermission of its rank"/>
         <field name="mutedUntilMs" id="880" type="int64" sinceVersion="6" description="The epoch time until which the user is muted everywhere; the largest number for no end; 0 if it is not"/>
         <field name="guildMutedUntilMs" id="881" type="int64" sinceVersion="6" description="The same for the channel of its guild"/>
+        <field name="credentialId" id="22" type="int64" sinceVersion="8" description="From Authenticated; 0 if the connection has resumed its user by a key"/>
         <data name="message" id="6" type="varMessage" description="A whole player>world message"/>
     </sbe:message>
     <sbe:message name="PlayerReply" id="341" semanticType="world>session" sinceVersion="5" description="The reply to a call, forwarded to the player without decoding it">

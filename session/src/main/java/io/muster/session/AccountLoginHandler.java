@@ -130,7 +130,8 @@ final class AccountLoginHandler
         {
             publisher.accountAccepted(player, packet, name, view);
             player.login.keyEpoch = packet.keyEpoch();
-            if (!player.login.hasSentToken)
+            player.login.credentialId = Math.max(0, packet.credentialId());
+            if (!player.login.hasSentToken && packet.isStale() != BooleanType.TRUE)
             {
                 player.login.onConfirmed(clock.nanoTime());
             }

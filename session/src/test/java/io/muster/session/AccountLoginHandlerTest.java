@@ -8,6 +8,7 @@ import io.muster.codecs.CheckNameDecoder;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.DeleteAccountEncoder;
 import io.muster.codecs.LoginAccountEncoder;
+import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PlayerCallDecoder;
 import io.muster.codecs.RefusalCode;
@@ -72,7 +73,8 @@ class AccountLoginHandlerTest
         world.slots(41);
         world.logIn(player, 500);
         player.sendMessage(deleteAccount());
-        world.expect(PlayerCallDecoder.TEMPLATE_ID);
+        assertEquals(5, new PlayerCallDecoder().wrapAndApplyHeader(
+            world.expect(PlayerCallDecoder.TEMPLATE_ID).buffer(), 0, new MessageHeaderDecoder()).credentialId());
 
         fixture.advance(TimeUnit.NANOSECONDS.toMillis(AccountGuard.CONFIRMED_NS));
         player.sendMessage(deleteAccount());
@@ -89,6 +91,18 @@ class AccountLoginHandlerTest
             (byte)CredentialKind.TOKEN.value();
         player.sendMessage(token);
         world.awaitAuthenticate();
+
+        world.logIn(player, 500);
+        player.sendMessage(deleteAccount());
+
+        world.expectCallRefused(player, 2, RefusalCode.CREDENTIAL_REQUIRED);
+    }
+
+    @Test
+    void shouldLetNoDeletionPassAfterAStaleCredential()
+    {
+        world.slots(41);
+        world.isStale = true;
 
         world.logIn(player, 500);
         player.sendMessage(deleteAccount());

@@ -38,6 +38,8 @@ public final class ScriptedWorld
     private final SessionFixture fixture;
     private long epoch;
 
+    boolean isStale;
+
     public ScriptedWorld(final SessionFixture fixture)
     {
         this.fixture = fixture;
@@ -108,7 +110,8 @@ public final class ScriptedWorld
         final byte[] token = TOKEN.getBytes(StandardCharsets.UTF_8);
         fixture.backend.enqueuePacket(buffer, new AuthenticatedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .connectionId(connectionId).callId(callId).accountId(ACCOUNT_ID).nameKeyHigh(11).nameKeyLow(12)
-            .tokenExpiresMs(1).untilMs(99).keyEpoch(KEY_EPOCH).code(code).isCreated(BooleanType.TRUE).name("Ada")
+            .tokenExpiresMs(1).untilMs(99).keyEpoch(KEY_EPOCH).code(code).isCreated(BooleanType.TRUE).credentialId(5)
+            .isStale(isStale ? BooleanType.TRUE : BooleanType.FALSE).name("Ada")
             .putToken(token, 0, token.length).detail("cheating").encodedLength());
         fixture.step();
     }

@@ -480,7 +480,8 @@ public final class WorldFeatures
         final long callId = call.getLong(MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
         onCall(new Caller(packet.nodeId(), packet.connectionId(), callId, packet.accountId(), packet.networkHigh(),
             packet.networkLow(), packet.keyEpoch(), packet.guildId(), packet.guildPermissions(),
-            Math.max(0, packet.mutedUntilMs()), Math.max(0, packet.guildMutedUntilMs())), call);
+            Math.max(0, packet.mutedUntilMs()), Math.max(0, packet.guildMutedUntilMs()),
+            Math.max(0, packet.credentialId())), call);
         return true;
     }
 

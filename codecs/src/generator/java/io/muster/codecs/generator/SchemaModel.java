@@ -82,6 +82,7 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
         boolean hasCredential()
         {
             return data.stream().map(Data::content).anyMatch(Set.of(Content.CREDENTIAL, Content.SECRET)::contains) ||
+                data.stream().anyMatch(Data::isAddress) ||
                 groups.stream().anyMatch((group) -> group.block().hasCredential());
         }
 
@@ -120,9 +121,11 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
      *
      * @param lengthType type of the length that precedes the bytes.
      * @param excess     the refusal code for more bytes than {@code bytesMax}; null for the default.
+     * @param isAddress  true for a text that may be an e-mail address, and so is not captured.
      */
     record Data(
-        String name, int sinceVersion, PrimitiveType lengthType, long bytesMax, String excess, Content content)
+        String name, int sinceVersion, PrimitiveType lengthType, long bytesMax, String excess, Content content,
+        boolean isAddress)
     {
     }
 
@@ -198,7 +201,8 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
                 type.name().endsWith(SECRET_TYPE) ? Content.SECRET :
                 isText ? Content.TEXT : Content.BYTES;
             return new Data(token.name(), token.version(), length.primitiveType(),
-                length.applicableMaxValue().longValue(), type.encoding().semanticType(), content);
+                length.applicableMaxValue().longValue(), type.encoding().semanticType(), content,
+                type.name().equals("subjectString"));
         }
     }
 

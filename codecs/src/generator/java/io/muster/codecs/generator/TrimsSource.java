@@ -67,7 +67,7 @@ final class TrimsSource
             case MESSAGE -> data.name().matches("attributes|ticket") ? "data" : "nested";
             case CREDENTIAL -> "credential";
             case SECRET -> "secret";
-            default -> "data";
+            default -> data.isAddress() ? "credential" : "data";
         };
         return "trimmer." + method + "(" + data.lengthType().size() + ");";
     }

@@ -11,6 +11,8 @@ public final class LoginProgress
     public boolean isCreationDenied;
     /** The key epoch with which the account was authenticated; the master repeats it for a resume. */
     public int keyEpoch;
+    /** The credential with which the connection has logged in; 0 after a resume. */
+    public long credentialId;
     /** The login that the client continues by itself; 0 if the player has asked for a login. */
     public long returnsTo;
     /** True if this login has no key, and is within its network's rate of new users. */
@@ -43,6 +45,7 @@ public final class LoginProgress
         isExtended = false;
         isCreationDenied = false;
         keyEpoch = 0;
+        credentialId = 0;
         returnsTo = 0;
         isWithinRate = false;
         hasSentToken = false;

@@ -256,6 +256,7 @@ public final class WorldNodes implements Feature
             .guildPermissions(player.guildPermissions())
             .mutedUntilMs(mutes.untilMs(player, MutedPlayers.EVERYWHERE))
             .guildMutedUntilMs(mutes.untilMs(player, ChatChannels.of(ChatKind.GUILD, player.guildId())))
+            .credentialId(player.login.credentialId)
             .putMessage(call, offset, length);
         send(player.accountId != 0 ? player.accountId : player.userId(), attempt, playerCall.limit());
     }

@@ -1,10 +1,13 @@
 package io.muster.session.frame;
 
 import io.muster.codecs.AccountAcceptedEncoder;
+import io.muster.codecs.AccountDescribedEncoder;
 import io.muster.codecs.ChangePasswordEncoder;
+import io.muster.codecs.CredentialKind;
 import io.muster.codecs.LinkCredentialEncoder;
 import io.muster.codecs.LoginEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RenameAccountEncoder;
 import io.muster.codecs.ResumeEncoder;
 import io.muster.codecs.WelcomeEncoder;
 import io.muster.node.capture.Capture;
@@ -38,13 +41,25 @@ class CapturedCredentialsTest
     private final FrameCapture capture = new FrameCapture(ring);
 
     @Test
-    void shouldCaptureALoginAsAWholeMessageWithoutItsPassword()
+    void shouldCaptureALoginAsAWholeMessageWithoutItsPasswordAndAddress()
     {
         final byte[] login = ScriptedWorld.loginAccount(1, 0, "Ada", SECRET.repeat(100));
 
         receive(new UnsafeBuffer(login), login.length, 0);
 
-        assertCaptured(new String(ScriptedWorld.loginAccount(1, 0, "Ada", ""), StandardCharsets.ISO_8859_1));
+        assertCaptured(new String(ScriptedWorld.loginAccount(1, 0, "Ada", ""), StandardCharsets.ISO_8859_1)
+            .replace("\u000f\0ada@example.com", "\0\0"));
+    }
+
+    @Test
+    void shouldCaptureTheDescriptionOfAnAccountWithoutItsAddress()
+    {
+        final AccountDescribedEncoder reply = new AccountDescribedEncoder().wrapAndApplyHeader(frame, 0, header);
+        reply.credentialsCount(1).next().kind(CredentialKind.EMAIL).label(SECRET);
+
+        capture.onSent(1, 500, frame, 0, reply.name("Ada Byron").limit());
+
+        assertCaptured("Ada Byron");
     }
 
     @Test
@@ -55,9 +70,10 @@ class CapturedCredentialsTest
         receive(frame, new ResumeEncoder().wrapAndApplyHeader(frame, 0, header)
             .putKey(BYTES, 0, BYTES.length).limit(), 0);
         receive(frame, new LinkCredentialEncoder().wrapAndApplyHeader(frame, 0, header).callId(2)
-            .subject("ada@example.com").putSecret(BYTES, 0, BYTES.length).limit(), 500);
+            .subject(SECRET).putSecret(BYTES, 0, BYTES.length).limit(), 500);
+        receive(frame, new RenameAccountEncoder().wrapAndApplyHeader(frame, 0, header).name("Byron").limit(), 500);
 
-        assertCaptured("ada@example.com");
+        assertCaptured("Byron");
     }
 
     @Test

@@ -9,6 +9,7 @@ package io.muster.world.link;
  * @param guildId   the guild of the player as its session node knows it, or 0.
  * @param mutedUntilMs      the epoch time until which the player is muted everywhere, up to Long.MAX_VALUE; or 0.
  * @param guildMutedUntilMs the same for the channel of its guild.
+ * @param credentialId      with which the connection has logged in, or 0 if that is not known.
  */
 public record Caller(
     int nodeId,
@@ -21,7 +22,8 @@ public record Caller(
     long guildId,
     int guildPermissions,
     long mutedUntilMs,
-    long guildMutedUntilMs)
+    long guildMutedUntilMs,
+    long credentialId)
 {
     /** Creates a caller without a guild and without mutes. */
     public Caller(
@@ -33,6 +35,6 @@ public record Caller(
         final long networkLow,
         final int keyEpoch)
     {
-        this(nodeId, connectionId, callId, accountId, networkHigh, networkLow, keyEpoch, 0, 0, 0, 0);
+        this(nodeId, connectionId, callId, accountId, networkHigh, networkLow, keyEpoch, 0, 0, 0, 0, 0);
     }
 }

@@ -333,7 +333,7 @@ class PlayerCallsTest implements WorldBackend
 
     private Caller caller(final long accountId)
     {
-        return new Caller(3, 1, 1, accountId, 0, 0, 0, 0, 0, mutedUntilMs, 0);
+        return new Caller(3, 1, 1, accountId, 0, 0, 0, 0, 0, mutedUntilMs, 0, 0);
     }
 
     private DocumentReadDecoder part()

@@ -100,7 +100,8 @@ class ReportCallsTest
     {
         post(LOBBY, 1);
 
-        assertEquals(RefusalCode.NONE, report(new Caller(3, 1, 1, ADA, 0, 0, 0, 0, 0, Long.MAX_VALUE, 0), LOBBY, 1));
+        assertEquals(
+            RefusalCode.NONE, report(new Caller(3, 1, 1, ADA, 0, 0, 0, 0, 0, Long.MAX_VALUE, 0, 0), LOBBY, 1));
     }
 
     private void post(final long channelId, final int id)

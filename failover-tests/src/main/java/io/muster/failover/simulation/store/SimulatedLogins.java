@@ -67,8 +67,8 @@ record SimulatedLogins(Outbox outbox, SimulatedBans bans) implements AccountMess
         final RefusalCode code = bans.refuses(accountId) ? RefusalCode.ACCOUNT_BANNED : RefusalCode.NONE;
         outbox.send(packet.nodeId(), (into, header) -> new AuthenticatedEncoder().wrapAndApplyHeader(into, 0, header)
             .connectionId(connectionId).callId(callId).accountId(accountId).nameKeyHigh(keyHigh).nameKeyLow(keyLow)
-            .tokenExpiresMs(0).untilMs(0).keyEpoch(keyEpoch).code(code).isCreated(BooleanType.FALSE).name(name)
-            .putToken(new byte[0], 0, 0).detail("").limit());
+            .tokenExpiresMs(0).untilMs(0).keyEpoch(keyEpoch).code(code).isCreated(BooleanType.FALSE).credentialId(0)
+            .isStale(BooleanType.FALSE).name(name).putToken(new byte[0], 0, 0).detail("").limit());
     }
 
     @Override
