@@ -148,7 +148,7 @@ public final class WorldNode implements Node
         final StatusPage page = resources.add(new StatusPage(node.status, counters, agent::isRegistered));
         final OperatorPages commands = new OperatorPages(page, agent::wasAccepted);
         final ReportingStore reporting = new ReportingStore(store, outbox);
-        new AccountPages(accounts.operations(), accounts.messages().profiles(), reporting, events).addTo(commands);
+        new AccountPages(accounts.operations(), accounts.messages().profiles(), reporting).addTo(commands);
         new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations())
             .addTo(commands);
         new ExportPage(accounts.operations(), outbox.queries(), features.guildOperations(),
@@ -195,6 +195,12 @@ public final class WorldNode implements Node
     {
         return openStore != null && databases().allMatch((url) -> url.product() == DatabaseUrl.Product.SQLITE &&
             url.file().toAbsolutePath().normalize().getParent().equals(dir.toAbsolutePath().normalize()));
+    }
+
+    /** True if a shard or the accounts are in PostgreSQL or Couchbase. Any thread may call this. */
+    public boolean usesDatabaseServer()
+    {
+        return databases().anyMatch((url) -> url.product() != DatabaseUrl.Product.SQLITE);
     }
 
     private Stream<DatabaseUrl> databases()

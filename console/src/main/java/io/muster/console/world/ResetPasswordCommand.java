@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "reset-password",
     header = "Give an account a new random password, and log it out everywhere.",
-    description = "The password is printed once. It logs in with the name or the address of the account. Devices," +
+    description = "The password is printed once. It logs in with the name of the account. The address, devices," +
         " Steam and issuers are unlinked, because they may be a thief's.",
     footer = "  ./muster account reset-password ada --reason \"ticket 815\"")
 final class ResetPasswordCommand implements MusterCommand
@@ -40,7 +40,7 @@ final class ResetPasswordCommand implements MusterCommand
             arguments.put("keepCredentials", true);
         }
         if (options.confirm(isConfirmed, "Replace the password of " + account +
-            (keepsCredentials ? "?" : ", and unlink its devices and external logins?")))
+            (keepsCredentials ? "?" : ", and unlink all other credentials?")))
         {
             final JsonNode result = options.call(WorldCall.PASSWORD, arguments);
             options.printChange(result, "The new password of " + account + " is " + result.path("password").asText());

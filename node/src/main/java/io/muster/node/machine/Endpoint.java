@@ -54,4 +54,10 @@ public final class Endpoint
     {
         return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     }
+
+    /** True if a host, with or without a port, is written as one of this machine alone. No name is resolved. */
+    public static boolean isLoopback(final String host)
+    {
+        return host.matches("(?i)(localhost|127(\\.\\d{1,3}){3}|\\[::1])(:\\d+)?");
+    }
 }

@@ -116,15 +116,16 @@ final class AccountAdapter implements AccountMessages
         final AccountRow account = login.account();
         return reply.accountId(account.id()).nameKeyHigh(account.nameKey().high()).nameKeyLow(account.nameKey().low())
             .tokenExpiresMs(login.tokenExpiresMs()).untilMs(0).keyEpoch(account.keyEpoch()).code(RefusalCode.NONE)
-            .isCreated(login.isCreated() ? BooleanType.TRUE : BooleanType.FALSE).name(account.name())
+            .isCreated(login.isCreated() ? BooleanType.TRUE : BooleanType.FALSE).credentialId(login.credentialId())
+            .isStale(login.isStale() ? BooleanType.TRUE : BooleanType.FALSE).name(account.name())
             .putToken(login.token(), 0, login.token().length).detail("").limit();
     }
 
     private static int encode(final AuthenticatedEncoder reply, final AccountRefusal refusal)
     {
         return reply.accountId(0).nameKeyHigh(0).nameKeyLow(0).tokenExpiresMs(0).untilMs(refusal.untilMs()).keyEpoch(0)
-            .code(refusal.code()).isCreated(BooleanType.FALSE).name("").putToken(new byte[0], 0, 0)
-            .detail(refusal.detail()).limit();
+            .code(refusal.code()).isCreated(BooleanType.FALSE).credentialId(0).isStale(BooleanType.FALSE).name("")
+            .putToken(new byte[0], 0, 0).detail(refusal.detail()).limit();
     }
 
     @Override

@@ -24,6 +24,12 @@ interface AccountBackend extends AutoCloseable
         return 0;
     }
 
+    /** Overwrites what the database still has of deleted rows. @return false if that must be repeated. */
+    default boolean scrub()
+    {
+        return true;
+    }
+
     /** Runs transactions and commits them. Only a file gets several at once; a refusal then ends only its own. */
     void run(List<AccountTransaction<?>> group, boolean isWrite);
 

@@ -58,8 +58,9 @@ final class AccountCalls
             case EMAIL, NAME -> requireLinked(account,
                 kind == CredentialKind.EMAIL ? CredentialKey.ofEmail(subject) : CredentialKey.ofName(account.id()))
                 .thenCompose((linked) -> passwords.verify(call, linked, secret));
-            default -> providers.verify(call, kind, secret).thenCompose((key) -> requireLinked(account, key))
-                .thenApply((linked) -> (Void)null);
+            default -> providers.verify(call, kind, secret).thenCompose((proof) -> requireLinked(account, proof.key())
+                .thenCompose((linked) -> database.change((rows) -> AccountRefusal.require(
+                !proof.isStaleFor(rows, rows.lock(linked.id()), clock.time()), RefusalCode.TOKEN_EXPIRED))));
         })).thenCompose((ignored) -> describe(call));
     }
 
@@ -113,7 +114,7 @@ final class AccountCalls
                 checked(call, subject).thenCompose((name) ->
                 linkPassword(call, CredentialKey.ofName(first.id()), renaming(first, name), secret));
             default -> providers.verify(call, kind, secret)
-                .thenCompose((key) -> changeOnce(call, (rows, locked) -> addCredential(rows, locked, key)));
+                .thenCompose((proof) -> changeOnce(call, (rows, locked) -> addCredential(rows, locked, proof)));
         }));
     }
 
@@ -132,6 +133,13 @@ final class AccountCalls
                 renaming.apply(rows, locked);
             }));
         });
+    }
+
+    /** A JWT is remembered at its first use, so that a later revocation knows it. */
+    private void addCredential(final AccountRows rows, final AccountRow account, final Proof proof)
+    {
+        proof.isStaleFor(rows, account, clock.time());
+        addCredential(rows, account, proof.key());
     }
 
     private void addCredential(final AccountRows rows, final AccountRow account, final CredentialKey key)
@@ -174,7 +182,8 @@ final class AccountCalls
                 {
                     rows.setPassword(locked.requirePasswordOf(account).id(), hash);
                     rows.forgetGuesses(locked.id());
-                    Revocations.record(rows, locked, RefusalCode.ACCOUNT_LOGGED_OUT);
+                    Recovery.byOldPassword(rows, locked.id(), call.credentialId());
+                    Revocations.record(rows, locked, RefusalCode.ACCOUNT_LOGGED_OUT, clock.time());
                 }));
         }));
     }
@@ -186,8 +195,8 @@ final class AccountCalls
 
     CompletableFuture<Account> logOutEverywhere(final Caller call)
     {
-        return once(call,
-            () -> changeOnce(call, (rows, locked) -> Revocations.record(rows, locked, RefusalCode.ACCOUNT_LOGGED_OUT)));
+        return once(call, () -> changeOnce(call,
+            (rows, locked) -> Revocations.record(rows, locked, RefusalCode.ACCOUNT_LOGGED_OUT, clock.time())));
     }
 
     CompletableFuture<Account> delete(final Caller call)

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -44,6 +45,8 @@ final class AccountDatabase implements AutoCloseable
     private final BlockingQueue<AccountTransaction<?>> reads = new ArrayBlockingQueue<>(WAITING_MAX);
     private final BlockingQueue<AccountTransaction<?>> writes = new ArrayBlockingQueue<>(WAITING_MAX);
     private final List<Thread> threads = new ArrayList<>();
+    /** The last process may have died after a deletion. */
+    private final AtomicBoolean hasDeletedRows = new AtomicBoolean(true);
     private final PartialOutage partialOutage = new PartialOutage();
     private final AccountBackend backend;
     private final boolean isSqlite;
@@ -132,6 +135,10 @@ final class AccountDatabase implements AutoCloseable
             final boolean wasAway = isAway;
             final long found = wasAway ? backend.open() : id;
             backend.check();
+            if (hasDeletedRows.getAndSet(false) && !backend.scrub())
+            {
+                hasDeletedRows.set(true);
+            }
             if (found != 0 && (wasAway || partialOutage.ends()))
             {
                 id = found;
@@ -142,6 +149,12 @@ final class AccountDatabase implements AutoCloseable
         {
             onAway(ex);
         }
+    }
+
+    /** Lets the next {@link #reconnect} overwrite the rows of a deleted account. */
+    void onDeleted()
+    {
+        hasDeletedRows.set(true);
     }
 
     private synchronized void onReached()

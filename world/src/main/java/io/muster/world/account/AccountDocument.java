@@ -2,6 +2,7 @@ package io.muster.world.account;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
@@ -25,13 +26,16 @@ final class AccountDocument
     private static final ObjectMapper JSON =
         new ObjectMapper().registerModule(new SimpleModule().addSerializer(long.class, ToStringSerializer.instance));
 
-    /** As in the table {@code accounts}. Empty in a document that only makes the creation of its account fail. */
+    /** The columns of {@code accounts}, and the numbers. Empty in a document that only makes a creation fail. */
     final Map<String, String> columns = new TreeMap<>();
     final List<AccountRows.CredentialRow> credentials = new ArrayList<>();
     final List<AccountRows.TokenRow> tokens = new ArrayList<>();
     final List<AccountRows.GuessRow> guesses = new ArrayList<>();
     final List<AccountRows.CodeRow> codes = new ArrayList<>();
 
+    /** Left out while empty, since release 0.5 refuses a name that it does not know. */
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    final List<AccountRows.PendingEvent> events = new ArrayList<>();
     long verifiedCredentialId;
     /** The code of the revocation that waits for the master, or null. */
     RefusalCode revocation;
@@ -67,7 +71,7 @@ final class AccountDocument
 
     boolean hasPendingWork()
     {
-        return revocation != null || renamedMs != 0 || isDeleting;
+        return revocation != null || renamedMs != 0 || isDeleting || !events.isEmpty();
     }
 
     /** Returns the keys of the documents that give this account its name and its credentials. */

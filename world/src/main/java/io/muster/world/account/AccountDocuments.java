@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One attempt of a transaction in Couchbase. It reads each document once, and changes one account in memory. */
@@ -53,6 +54,12 @@ final class AccountDocuments implements AccountRows
     public boolean hasRenamesAndMail()
     {
         return true;
+    }
+
+    @Override
+    public boolean hasNumbersAndEvents()
+    {
+        return accounts.level.getAsInt() >= AccountTables.NUMBERS_AND_EVENTS.level();
     }
 
     @Override
@@ -160,6 +167,7 @@ final class AccountDocuments implements AccountRows
     {
         final AccountDocument document = changed(accountId);
         Stream.of(document.credentials, document.tokens, document.guesses, document.codes).forEach(List::clear);
+        Stream.of(AccountNumber.values()).map(Enum::name).forEach(document.columns::remove);
         document.verifiedCredentialId = 0;
         document.isDeleting = true;
     }
@@ -259,6 +267,44 @@ final class AccountDocuments implements AccountRows
     public void setVerified(final long accountId, final long credentialId)
     {
         changed(accountId).verifiedCredentialId = credentialId;
+    }
+
+    @Override
+    public Map<AccountNumber, Long> numbers(final long accountId)
+    {
+        return Stream.of(AccountNumber.values())
+            .collect(Collectors.toMap((it) -> it, (it) -> document(accountId).number(it.name())));
+    }
+
+    @Override
+    public void setNumbers(final long accountId, final Map<AccountNumber, Long> numbers)
+    {
+        numbers.forEach((name, number) -> set(accountId, name.name(), number));
+    }
+
+    @Override
+    public void addEvent(final long accountId, final PendingEvent event)
+    {
+        changed(accountId).events.add(event);
+    }
+
+    @Override
+    public List<PendingEvent> events(final long accountId)
+    {
+        return List.copyOf(document(accountId).events);
+    }
+
+    @Override
+    public List<Long> withEvents(final long untilMs, final int idsMax)
+    {
+        return pending().filter((it) -> it.events.stream().anyMatch((event) -> event.timeMs() <= untilMs))
+            .map((it) -> it.number("id")).limit(idsMax).toList();
+    }
+
+    @Override
+    public void removeEvents(final long accountId, final long numberMax)
+    {
+        changed(accountId).events.removeIf((it) -> it.number() <= numberMax);
     }
 
     @Override

@@ -115,16 +115,13 @@ public final class AccountOperations
     /** Lifts a ban, which the master learns from a revocation. Frees the held credentials of a deleted account. */
     public CompletableFuture<Account> unban(final long id)
     {
-        return database.write((rows) ->
+        return changes.applyToAny(id, AccountChanges.BY_OPERATOR, (rows, account) ->
         {
-            final AccountRow account = rows.lock(id);
             if (!rows.release(id) && account.requirePresent().isBanned(clock.time()))
             {
-                Revocations.record(rows, account, RefusalCode.ACCOUNT_LOGGED_OUT);
+                Revocations.record(rows, account, RefusalCode.ACCOUNT_LOGGED_OUT, clock.time());
             }
             setBan(rows, id, "", 0);
-
-            return rows.describe(id, clock.time());
         }).whenComplete((account, error) -> revocations.send(id));
     }
 
@@ -166,8 +163,8 @@ public final class AccountOperations
      * Replaces the password and logs the account out. The account gets the credential NAME, because a guest has no
      * address, and a thief may have replaced the address. The future may also fail with PASSWORD_WEAK.
      *
-     * @param keepsCredentials false to remove the credentials that need no password. True adds NAME only to an account
-     *                         without a password.
+     * @param keepsCredentials false to remove all other credentials. True adds NAME only to an account without a
+     *                         password.
      */
     public CompletableFuture<Account> setPassword(final long id, final String password, final boolean keepsCredentials)
     {
@@ -180,12 +177,9 @@ public final class AccountOperations
                 {
                     rows.link(id, CredentialKey.ofName(id), clock.time());
                 }
-                for (final Credential credential : rows.credentials(id))
+                if (!keepsCredentials)
                 {
-                    if (!keepsCredentials && !credential.usesPassword())
-                    {
-                        rows.unlink(id, credential.id());
-                    }
+                    Recovery.byOperator(rows, id);
                 }
                 rows.setPassword(id, hash);
                 rows.forgetGuesses(id);
@@ -196,7 +190,7 @@ public final class AccountOperations
     {
         return changes.apply(id, AccountChanges.BY_OPERATOR, (rows, account) ->
         {
-            Revocations.record(rows, account, code);
+            Revocations.record(rows, account, code, clock.time());
             change.accept(rows);
         }).whenComplete((account, error) -> revocations.send(id));
     }
@@ -213,9 +207,8 @@ public final class AccountOperations
     /** Deletes an account. Its state is DELETING if the store is away; the world nodes then finish by themselves. */
     public CompletableFuture<Account> delete(final long id)
     {
-        return database.change((rows) ->
+        return changes.applyToAny(id, AccountChanges.BY_OPERATOR, (rows, account) ->
         {
-            final AccountRow account = rows.lock(id);
             if (!account.isDeleted())
             {
                 Deletions.begin(rows, account, clock.time());

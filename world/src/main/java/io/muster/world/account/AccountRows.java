@@ -6,6 +6,7 @@ import io.muster.codecs.world.NameKey;
 
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One transaction on the rows of accounts, in any database. A transaction changes one account, and locks that account
@@ -49,6 +50,11 @@ interface AccountRows
     {
     }
 
+    /** An event that the store does not have yet. @param line its JSON. */
+    record PendingEvent(long number, long timeMs, String line)
+    {
+    }
+
     /** A new name that the master has not finally confirmed. */
     record Rename(AccountRow account, long renamedMs)
     {
@@ -61,6 +67,9 @@ interface AccountRows
 
     /** True if the database has the tables of renames and of mail. Until it is accepted, one of 0.3 has not. */
     boolean hasRenamesAndMail();
+
+    /** True once the upgrade from 0.5 is finalized. Until then events are not stored, and numbers may be dropped. */
+    boolean hasNumbersAndEvents();
 
     /** Returns an account, or null. */
     AccountRow find(long id);
@@ -99,7 +108,7 @@ interface AccountRows
     /** Removes a credential and its tokens. @return false if it is unknown. */
     boolean removeCredential(long accountId, long credentialId);
 
-    /** Removes all credentials, tokens, guesses and mailed codes, and records that the store must erase the account. */
+    /** Removes credentials, tokens, guesses, codes and numbers, and records that the store must erase the account. */
     void beginDeletion(long accountId);
 
     /** Keeps digests of credentials out of use, and removes the holds that have ended. */
@@ -141,6 +150,20 @@ interface AccountRows
     long verifiedCredential(long accountId);
 
     void setVerified(long accountId, long credentialId);
+
+    Map<AccountNumber, Long> numbers(long accountId);
+
+    void setNumbers(long accountId, Map<AccountNumber, Long> numbers);
+
+    void addEvent(long accountId, PendingEvent event);
+
+    /** Returns the events of an account by ascending number. */
+    List<PendingEvent> events(long accountId);
+
+    /** Returns some of the accounts that have an event from before a time. */
+    List<Long> withEvents(long untilMs, int idsMax);
+
+    void removeEvents(long accountId, long numberMax);
 
     void addRevocation(long accountId, int keyEpoch, RefusalCode code);
 
@@ -196,6 +219,15 @@ interface AccountRows
     default void setPassword(final long id, final String hash)
     {
         set(id, "password", hash);
+    }
+
+    default void verify(final long accountId, final long credentialId, final long nowMs)
+    {
+        if (verifiedCredential(accountId) != credentialId)
+        {
+            setVerified(accountId, credentialId);
+            setNumbers(accountId, Map.of(AccountNumber.VERIFIED_MS, nowMs));
+        }
     }
 
     default void forgetGuesses(final long accountId)

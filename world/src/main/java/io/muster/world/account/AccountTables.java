@@ -1,5 +1,6 @@
 package io.muster.world.account;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.NameKey;
@@ -10,8 +11,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +33,13 @@ record AccountTables(Sql sql) implements AccountRows
         PRIMARY KEY (account_id, asking_call))""",
         "CREATE TABLE account_addresses (account_id bigint PRIMARY KEY, verified_credential_id bigint NOT NULL)",
         "CREATE INDEX accounts_by_age ON accounts (created_ms, id)"));
+    static final Schema.Step NUMBERS_AND_EVENTS = Schema.Step.from(Capability.ONE_BEHAVIOUR.level(), Schema.Step.of(
+        """
+        CREATE TABLE account_numbers (account_id bigint NOT NULL, name text NOT NULL, number bigint NOT NULL,
+        PRIMARY KEY (account_id, name))""",
+        """
+        CREATE TABLE account_events (account_id bigint NOT NULL, number bigint NOT NULL, time_ms bigint NOT NULL,
+        line text NOT NULL, PRIMARY KEY (account_id, number))"""));
     static final Schema SCHEMA = new Schema("accounts", List.of(Schema.Step.of(
         """
         CREATE TABLE accounts (id bigint PRIMARY KEY, name text NOT NULL, name_high bigint, name_low bigint,
@@ -51,7 +61,7 @@ record AccountTables(Sql sql) implements AccountRows
         """
         CREATE TABLE account_revocations (account_id bigint PRIMARY KEY, key_epoch integer NOT NULL,
         code text NOT NULL)""",
-        "CREATE TABLE account_deletions (account_id bigint PRIMARY KEY)"), RENAMES_AND_MAIL));
+        "CREATE TABLE account_deletions (account_id bigint PRIMARY KEY)"), RENAMES_AND_MAIL, NUMBERS_AND_EVENTS));
 
     /** Accounts that one search for bans reads. No index has the bans, so this number bounds a statement's time. */
     private static final int SCANNED_MAX = 50_000;
@@ -79,6 +89,12 @@ record AccountTables(Sql sql) implements AccountRows
     public boolean hasRenamesAndMail()
     {
         return call(() -> sql.has(RENAMES_AND_MAIL));
+    }
+
+    @Override
+    public boolean hasNumbersAndEvents()
+    {
+        return call(() -> sql.has(NUMBERS_AND_EVENTS));
     }
 
     @Override
@@ -195,8 +211,9 @@ record AccountTables(Sql sql) implements AccountRows
     @Override
     public void beginDeletion(final long accountId)
     {
-        Stream.concat(Stream.of("credentials", "tokens", "guesses"),
-            hasRenamesAndMail() ? Stream.of("codes", "addresses") : Stream.empty())
+        Stream.of(List.of("credentials", "tokens", "guesses"),
+            hasRenamesAndMail() ? List.of("codes", "addresses") : List.<String>of(),
+            hasNumbersAndEvents() ? List.of("numbers") : List.<String>of()).flatMap(List::stream)
             .forEach((table) -> update("DELETE FROM account_" + table + " WHERE account_id = ?", accountId));
         update("INSERT INTO account_deletions VALUES (?)", accountId);
     }
@@ -298,6 +315,52 @@ record AccountTables(Sql sql) implements AccountRows
     {
         update("INSERT INTO account_addresses VALUES (?, ?) ON CONFLICT (account_id) " +
             "DO UPDATE SET verified_credential_id = excluded.verified_credential_id", accountId, credentialId);
+    }
+
+    @Override
+    public Map<AccountNumber, Long> numbers(final long accountId)
+    {
+        return !hasNumbersAndEvents() ? Map.of() : list("SELECT name, number FROM account_numbers WHERE account_id = ?",
+            (row) -> Map.entry(AccountNumber.valueOf(row.getString(1)), row.getLong(2)), accountId).stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public void setNumbers(final long accountId, final Map<AccountNumber, Long> numbers)
+    {
+        if (hasNumbersAndEvents())
+        {
+            numbers.forEach((name, number) -> update("INSERT INTO account_numbers VALUES (?, ?, ?) " +
+                "ON CONFLICT (account_id, name) DO UPDATE SET number = excluded.number",
+                accountId, name.name(), number));
+        }
+    }
+
+    @Override
+    public void addEvent(final long accountId, final PendingEvent event)
+    {
+        update("INSERT INTO account_events VALUES (?, ?, ?, ?)",
+            accountId, event.number(), event.timeMs(), event.line());
+    }
+
+    @Override
+    public List<PendingEvent> events(final long accountId)
+    {
+        return list("SELECT number, time_ms, line FROM account_events WHERE account_id = ? ORDER BY number",
+            (row) -> new PendingEvent(row.getLong(1), row.getLong(2), row.getString(3)), accountId);
+    }
+
+    @Override
+    public List<Long> withEvents(final long untilMs, final int idsMax)
+    {
+        return list("SELECT DISTINCT account_id FROM account_events WHERE time_ms <= ? LIMIT ?",
+            (row) -> row.getLong(1), untilMs, idsMax);
+    }
+
+    @Override
+    public void removeEvents(final long accountId, final long numberMax)
+    {
+        update("DELETE FROM account_events WHERE account_id = ? AND number <= ?", accountId, numberMax);
     }
 
     @Override

@@ -36,6 +36,7 @@ public final class Accounts implements AutoCloseable
     private final Revocations revocations;
     private final Deletions deletions;
     private final Renames renames;
+    private final AccountEvents accountEvents;
     private final AccountMessages messages;
     private final AccountOperations operations;
 
@@ -65,9 +66,11 @@ public final class Accounts implements AutoCloseable
         revocations = new Revocations(database, outbox, counters, new BanScan(database, outbox, clock));
         deletions = new Deletions(database, store, new FriendChanges(store, outbox), events, counters, () -> hooks);
         renames = new Renames(database, outbox, clock);
-        final AccountChanges changes = new AccountChanges(database, renames, events, clock);
-        codes =
-            new MailedCodes(settings, database, new Mailer(settings.mail, clock, counters, warnings), failures, clock);
+        accountEvents = new AccountEvents(database, events, clock);
+        final Mailer mailer = new Mailer(settings.mail, clock, counters, warnings);
+        final AccountChanges changes = new AccountChanges(
+            database, renames, accountEvents, new ChangeNotices(mailer, settings.mail.notice(), clock), clock);
+        codes = new MailedCodes(settings, database, mailer, failures, clock);
         final PasswordResets resets = new PasswordResets(codes, changes, passwords, revocations);
         messages = new AccountAdapter(new Logins(settings, resets, providers, clock, () -> hooks),
             new AccountCalls(changes, passwords, providers, codes, clock, () -> hooks), revocations, deletions, outbox,
@@ -120,7 +123,8 @@ public final class Accounts implements AutoCloseable
     {
         database.reconnect();
         return !database.isAccepted() ? CompletableFuture.completedFuture(null) :
-            CompletableFuture.allOf(revocations.sendAll(), renames.sendAll(), deletions.finishAll());
+            CompletableFuture.allOf(
+            revocations.sendAll(), renames.sendAll(), accountEvents.sendOrphans(), deletions.finishAll());
     }
 
     /** Returns the id of the database, or 0 until it has been reached. Any thread may call this method. */

@@ -34,10 +34,11 @@ final class CouchbaseAccounts implements AccountBackend
     private static final Duration OBSTACLE_LIFETIME = Duration.ofDays(7);
 
     final List<String> issuers;
+    final IntSupplier level;
     final CouchbaseIds all;
     /** The accounts that have ever been banned. */
     final CouchbaseIds banned;
-    /** The accounts with a revocation, a rename or a deletion that is not finished. */
+    /** The accounts with a revocation, a rename, an event or a deletion that is not finished. */
     final CouchbaseDue pending;
 
     private final CouchbaseBucket bucket;
@@ -47,6 +48,7 @@ final class CouchbaseAccounts implements AccountBackend
         final DatabaseUrl url, final Supplier<String> password, final List<String> issuers, final IntSupplier level)
     {
         this.issuers = issuers;
+        this.level = level;
         bucket = new CouchbaseBucket(url, password);
         identity = new CouchbaseIdentity(bucket, url, AccountTables.SCHEMA, level);
         all = new CouchbaseIds(bucket, "accounts", CouchbaseAccounts::partOf);

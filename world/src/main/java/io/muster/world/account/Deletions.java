@@ -50,7 +50,7 @@ final class Deletions
     /** Takes the first step for a locked account. */
     static void begin(final AccountRows rows, final AccountRow account, final long nowMs)
     {
-        Revocations.record(rows, account, RefusalCode.OWNER_DELETED);
+        Revocations.record(rows, account, RefusalCode.OWNER_DELETED, nowMs);
         HeldCredentials.hold(rows, account.id(), account.banUntilMs(), nowMs);
         rows.set(account.id(), "name", "", "name_high", null, "name_low", null, "password", "", "last_login_ms", 0L,
             "ban_until_ms", 0L, "ban_reason", "", "deleted_ms", nowMs);

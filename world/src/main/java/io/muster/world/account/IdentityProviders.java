@@ -35,18 +35,18 @@ final class IdentityProviders implements AutoCloseable
     }
 
     /** Verifies a credential. A refusal is thrown, or fails the future. */
-    CompletableFuture<CredentialKey> verify(final Caller call, final CredentialKind kind, final byte[] secret)
+    CompletableFuture<Proof> verify(final Caller call, final CredentialKind kind, final byte[] secret)
     {
         return switch (kind)
         {
-            case DEVICE -> CompletableFuture.completedFuture(CredentialKey.ofDevice(secret));
+            case DEVICE -> CompletableFuture.completedFuture(Proof.of(CredentialKey.ofDevice(secret)));
             case JWT -> verifyJwt(new String(secret, StandardCharsets.US_ASCII));
-            case STEAM -> verifyTicket(call, new String(secret, StandardCharsets.US_ASCII));
+            case STEAM -> verifyTicket(call, new String(secret, StandardCharsets.US_ASCII)).thenApply(Proof::of);
             default -> throw new AccountRefusal(RefusalCode.CREDENTIAL_MALFORMED);
         };
     }
 
-    private CompletableFuture<CredentialKey> verifyJwt(final String text)
+    private CompletableFuture<Proof> verifyJwt(final String text)
     {
         final SignedJWT token;
         final String claim;

@@ -54,14 +54,18 @@ final class JwtIssuer implements AutoCloseable
     }
 
     /** Verifies a token that names this issuer. */
-    CompletableFuture<CredentialKey> verify(final SignedJWT token)
+    CompletableFuture<Proof> verify(final SignedJWT token)
     {
         return pool.submit(() ->
         {
             try
             {
-                return new CredentialKey(
-                    CredentialKind.JWT, settings.issuer, processor.process(token, null).getSubject());
+                final JWTClaimsSet claims = processor.process(token, null);
+                // A signature may have several valid forms, so the digest leaves it out.
+                return new Proof(new CredentialKey(CredentialKind.JWT, settings.issuer, claims.getSubject()),
+                    Digests.of(token.getSigningInput()),
+                    claims.getIssueTime() == null ? 0 : claims.getIssueTime().getTime(),
+                    claims.getExpirationTime().getTime());
             }
             catch (final KeySourceException ex)
             {

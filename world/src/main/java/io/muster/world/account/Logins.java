@@ -80,13 +80,13 @@ final class Logins
                     logInByReset(request) : logInByPassword(request, isNameChecked);
                 case NAME -> logInByPassword(request, isNameChecked);
                 default -> providers.verify(request.call(), request.kind(), request.secret())
-                    .thenCompose((key) -> logInByKey(request, key, isNameChecked));
+                    .thenCompose((proof) -> logInByProof(request, proof, isNameChecked));
             };
         }).thenApply((login) ->
         {
             if (login.account().logins() == 0)
             {
-                changes.onCreated(login.account().id(), request.kind());
+                changes.events().onCreated(login.account(), request.kind());
             }
             return login;
         });
@@ -108,19 +108,20 @@ final class Logins
         });
     }
 
-    private CompletableFuture<AcceptedLogin> logInByKey(
-        final LoginRequest request, final CredentialKey key, final boolean isNameChecked)
+    private CompletableFuture<AcceptedLogin> logInByProof(
+        final LoginRequest request, final Proof proof, final boolean isNameChecked)
     {
         return database.write((rows) ->
         {
-            final AccountRows.LinkedAccount found = rows.find(key);
-            if (found != null)
+            final AccountRows.LinkedAccount found = rows.find(proof.key());
+            if (found == null)
             {
-                return tokens.issue(rows, lockAgain(rows, found, key), request.call());
+                AccountRefusal.require(request.mayCreate(), RefusalCode.ACCOUNT_UNKNOWN);
+                requireChecked(isNameChecked);
             }
-            AccountRefusal.require(request.mayCreate(), RefusalCode.ACCOUNT_UNKNOWN);
-            requireChecked(isNameChecked);
-            return create(rows, request, key, "");
+            final AcceptedLogin login = found == null ? create(rows, request, proof.key(), "") :
+                tokens.issue(rows, lockAgain(rows, found, proof.key()), request.call());
+            return proof.isStaleFor(rows, login.account(), clock.time()) ? login.asStale() : login;
         });
     }
 
@@ -215,8 +216,9 @@ final class Logins
         final long nowMs = clock.time();
         final long id = rows.create(name, nameKey, hash, Digests.of(request.call()), nowMs);
         final long credentialId = rows.link(id, key == null ? CredentialKey.ofName(id) : key, nowMs);
-        return tokens.issue(
-            rows, new AccountRows.LinkedAccount(rows.get(id), credentialId), request.call());
+        final AccountRow account = rows.get(id);
+        changes.events().recordCreation(rows, account, request.kind());
+        return tokens.issue(rows, new AccountRows.LinkedAccount(account, credentialId), request.call());
     }
 
     private void takeCreation(final LoginRequest request)

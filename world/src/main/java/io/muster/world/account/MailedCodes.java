@@ -152,7 +152,7 @@ final class MailedCodes implements AutoCloseable
         if (rows.verifiedCredential(account.id()) != credentialId)
         {
             requireValid(rows, new AccountRows.LinkedAccount(account, credentialId), call, VERIFY, code);
-            rows.setVerified(account.id(), credentialId);
+            rows.verify(account.id(), credentialId, clock.time());
         }
     }
 

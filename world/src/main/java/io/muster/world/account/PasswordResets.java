@@ -1,6 +1,5 @@
 package io.muster.world.account;
 
-import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResetStep;
 import io.muster.world.link.Caller;
@@ -60,19 +59,18 @@ record PasswordResets(MailedCodes codes, AccountChanges changes, Passwords passw
         return linked;
     }
 
-    private static void replace(
+    private void replace(
         final AccountRows rows, final AccountRows.LinkedAccount linked, final long digest, final String hash)
     {
         final AccountRow account = linked.account();
         if (account.lastCall() != digest)
         {
+            final long nowMs = changes.clock().time();
             rows.set(account.id(), "password", hash, "last_call", digest);
-            // A device would log in again by its secret, and could then unlink the address.
-            rows.credentials(account.id()).stream().filter((it) -> it.kind() == CredentialKind.DEVICE)
-                .forEach((device) -> rows.unlink(account.id(), device.id()));
+            Recovery.byMail(rows, account.id(), linked.credentialId());
             rows.forgetGuesses(account.id());
-            rows.setVerified(account.id(), linked.credentialId());
-            Revocations.record(rows, account, RefusalCode.ACCOUNT_LOGGED_OUT);
+            rows.verify(account.id(), linked.credentialId(), nowMs);
+            Revocations.record(rows, account, RefusalCode.ACCOUNT_LOGGED_OUT, nowMs);
         }
     }
 

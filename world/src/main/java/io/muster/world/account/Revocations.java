@@ -40,8 +40,9 @@ final class Revocations
     }
 
     /** Raises the key epoch of a locked account. @param code the reason that the player receives. */
-    static void record(final AccountRows rows, final AccountRow account, final RefusalCode code)
+    static void record(final AccountRows rows, final AccountRow account, final RefusalCode code, final long nowMs)
     {
+        rows.setNumbers(account.id(), Map.of(AccountNumber.REVOKED_MS, nowMs));
         rows.set(account.id(), "key_epoch", account.keyEpoch() + 1);
         rows.addRevocation(account.id(), account.keyEpoch() + 1, code);
     }

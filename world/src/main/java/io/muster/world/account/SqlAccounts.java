@@ -41,6 +41,12 @@ final class SqlAccounts implements AccountBackend
     }
 
     @Override
+    public boolean scrub()
+    {
+        return database.emptyLog();
+    }
+
+    @Override
     public void run(final List<AccountTransaction<?>> group, final boolean isWrite)
     {
         if (isWrite)

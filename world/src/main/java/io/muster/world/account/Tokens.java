@@ -48,7 +48,7 @@ final class Tokens
         rows.set(account.id(), "logins", number, "last_login_ms", nowMs);
         rows.addToken(account.id(), new AccountRows.TokenRow(number, Digests.sha256(token), linked.credentialId(),
             account.keyEpoch(), originOf(account.id(), call), nowMs + lifetimeMs), number - TOKENS_MAX, nowMs);
-        return AcceptedLogin.of(account, call, token, nowMs + lifetimeMs, nowMs);
+        return AcceptedLogin.of(linked, call, token, nowMs + lifetimeMs, nowMs);
     }
 
     /** Logs in with a token. Nothing is written and the token stays the same, so the login may be repeated. */
@@ -69,7 +69,7 @@ final class Tokens
             // A ban also revokes the token, but the player must learn the reason.
             account.requireActive(nowMs);
             AccountRefusal.require(row.keyEpoch() == account.keyEpoch(), RefusalCode.TOKEN_EXPIRED);
-            return new AcceptedLogin(account, token, row.expiresMs(), false);
+            return new AcceptedLogin(account, row.credentialId(), token, row.expiresMs(), false, true);
         });
     }
 

@@ -30,6 +30,7 @@ public final class MailSettings
 
     private final String verifyFile;
     private final String resetFile;
+    private final String noticeFile;
 
     /** @param user null for a server that needs no login. */
     record SmtpServer(boolean beginsWithTls, String user, String host, int port)
@@ -50,6 +51,8 @@ public final class MailSettings
         fromAddress = from.matches() ? Mailer.deliverable(from.group(2)).orElse("") : "";
         verifyFile = settings.file("mail.verifyFile", "", "file with the subject and the text that verify an address");
         resetFile = settings.file("mail.resetFile", "", "file with the subject and the text that reset a password");
+        noticeFile = settings.file(
+            "mail.noticeFile", "", "file with the subject and the text that tell of a change to an account");
         codeLifetimeMs = TimeUnit.NANOSECONDS.toMillis(
             settings.durationNs("mail.codeLifetime", "1800s", "1s", "86400s", "time for which a mailed code is valid"));
         hourlyMax = settings.count("mail.hourlyMax", 10_000, 1, 1_000_000, "mails of this node in an hour");
@@ -85,7 +88,7 @@ public final class MailSettings
     /** Reads the text of the mail that verifies an address. */
     public MailText verification()
     {
-        return MailText.of("mail.verifyFile", verifyFile, """
+        return MailText.of("mail.verifyFile", verifyFile, MailText.CODE, """
             Confirm your e-mail address
             Enter this code in the game to confirm your e-mail address:
 
@@ -98,7 +101,7 @@ public final class MailSettings
     /** Reads the text of the mail that resets a password. */
     public MailText reset()
     {
-        return MailText.of("mail.resetFile", resetFile, """
+        return MailText.of("mail.resetFile", resetFile, MailText.CODE, """
             Choose a new password
             Enter this code in the game to choose a new password:
 
@@ -106,6 +109,18 @@ public final class MailSettings
 
             The code is valid for {minutes} minutes. Do not pass it on. If you have not asked for it, ignore this
             mail; your password stays as it is.
+            """, Settings::printWarning);
+    }
+
+    /** Reads the text of the mail that tells of a change to an account. */
+    public MailText notice()
+    {
+        return MailText.of("mail.noticeFile", noticeFile, MailText.CHANGES, """
+            Your account was changed
+
+            {changes}
+
+            If this was not you, reset your password in the game, or write to its support.
             """, Settings::printWarning);
     }
 }

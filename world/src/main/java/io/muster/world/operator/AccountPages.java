@@ -12,8 +12,6 @@ import io.muster.world.account.AccountOperations;
 import io.muster.world.account.AccountState;
 import io.muster.world.profile.Profiles;
 import io.muster.world.store.Store;
-import io.muster.world.stream.EventPublisher;
-import io.muster.world.stream.EventType;
 
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -34,13 +32,10 @@ public final class AccountPages
     private final AccountOperations accounts;
     private final Profiles profiles;
     private final Holdings holdings;
-    private final EventPublisher events;
 
-    public AccountPages(
-        final AccountOperations accounts, final Profiles profiles, final Store store, final EventPublisher events)
+    public AccountPages(final AccountOperations accounts, final Profiles profiles, final Store store)
     {
         this.profiles = profiles;
-        this.events = events;
         this.accounts = accounts;
         holdings = new Holdings(store);
     }
@@ -56,7 +51,7 @@ public final class AccountPages
         pages.add("/accounts/ledger", (arguments) -> holdings.ledger(livingId(arguments), arguments));
         pages.add("/accounts/grant", (arguments) -> holdings.grant(livingId(arguments), arguments));
         pages.add("/accounts/ban", this::ban);
-        pages.add("/accounts/unban", this::unban);
+        pages.add("/accounts/unban", (arguments) -> changed(accounts.unban(idOf(arguments)), "unbanned"));
         pages.add("/accounts/logout", (arguments) -> changed(accounts.logOut(idOf(arguments)), "logged out"));
         pages.add("/accounts/password", this::resetPassword);
         pages.add("/accounts/delete", this::delete);
@@ -122,25 +117,12 @@ public final class AccountPages
         }
         try
         {
-            final long id = idOf(arguments);
-            final long untilMs = arguments.path("untilMs").asLong();
-            final CompletableFuture<Account> ban = accounts.ban(id, reason, untilMs);
-            ban.thenRun(() ->
-                events.emit(EventType.ACCOUNT_BANNED, "account/" + id, id, reason, EventType.unlessZero(untilMs)));
-            return changed(ban, "banned");
+            return changed(accounts.ban(idOf(arguments), reason, arguments.path("untilMs").asLong()), "banned");
         }
         catch (final IllegalArgumentException ex)
         {
             throw ErrorCode.OPTION_INVALID.exception(ex.getMessage(), ex);
         }
-    }
-
-    private ObjectNode unban(final JsonNode arguments)
-    {
-        final long id = idOf(arguments);
-        final CompletableFuture<Account> unban = accounts.unban(id);
-        unban.thenRun(() -> events.emit(EventType.ACCOUNT_UNBANNED, "account/" + id, id));
-        return changed(unban, "unbanned");
     }
 
     /** The node draws the password, so that no password is part of a command line or of a request. */

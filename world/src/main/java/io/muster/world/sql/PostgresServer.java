@@ -1,11 +1,13 @@
 package io.muster.world.sql;
 
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Endpoint;
 import org.postgresql.PGConnection;
 import org.postgresql.PGProperty;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.postgresql.ssl.DefaultJavaSSLFactory;
 
+import javax.sql.DataSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,7 +23,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 
 /** The settings of connections to PostgreSQL, directly or through a pooler such as PgBouncer. */
 final class PostgresServer
@@ -70,6 +71,7 @@ final class PostgresServer
                 }
             }
         }
+        chooseMode();
         chooseAuthorities();
         if (misspelt != null && !"verify-full".equals(parameters.get("sslmode")))
         {
@@ -81,6 +83,25 @@ final class PostgresServer
     private static String lettersOf(final String name)
     {
         return name.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");
+    }
+
+    /**
+     * Verifies the certificate of each server on another machine, unless the URL chooses another check or none. The
+     * mode {@code require} in the URLs of providers would accept any certificate. The variables of libpq also reach the
+     * shards, whose URLs are stored.
+     */
+    private void chooseMode()
+    {
+        Map.of("sslmode", "PGSSLMODE", "sslrootcert", "PGSSLROOTCERT").forEach((name, variable) ->
+            parameters.computeIfAbsent(name, (absent) -> System.getenv(variable)));
+
+        final String mode = parameters.getOrDefault("sslmode", "prefer").toLowerCase(Locale.ROOT);
+        final boolean isUnverified = mode.matches("allow|prefer") ||
+            mode.equals("require") && !parameters.containsKey("sslrootcert") && !parameters.containsKey("sslfactory");
+        if (isUnverified && !Stream.of(address.split("/")[2].split(",")).allMatch(Endpoint::isLoopback))
+        {
+            parameters.put("sslmode", "verify-full");
+        }
     }
 
     /** Without a file of authorities the driver cannot verify at all. The JDK's own then stand in, as for libpq. */

@@ -142,6 +142,37 @@ public final class SqlDatabase implements AutoCloseable
     }
 
     /**
+     * Empties the write-ahead log of SQLite, which still has the earlier forms of deleted rows.
+     *
+     * @return false if a reader, such as a backup, needs the log.
+     * @throws DatabaseException if the database fails.
+     */
+    public boolean emptyLog()
+    {
+        if (!isSqlite)
+        {
+            return true;
+        }
+
+        sqliteWriter.lock();
+        try (Connection connection = pool().getConnection())
+        {
+            // Only the second form waits for readers, and keeps the writers out meanwhile.
+            final Sql sql = new Sql(connection, true);
+            return sql.first("PRAGMA wal_checkpoint(PASSIVE)", (row) -> row.getInt(2) == row.getInt(3)) &&
+                sql.first("PRAGMA wal_checkpoint(TRUNCATE)", (row) -> row.getInt(1) == 0);
+        }
+        catch (final SQLException ex)
+        {
+            throw SqlErrors.of(url, ex, false);
+        }
+        finally
+        {
+            sqliteWriter.unlock();
+        }
+    }
+
+    /**
      * Runs queries on one snapshot.
      *
      * @throws DatabaseException if the database fails.

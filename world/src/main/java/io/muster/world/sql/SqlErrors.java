@@ -18,6 +18,7 @@ import javax.net.ssl.SSLHandshakeException;
 final class SqlErrors
 {
     private static final String UNTRUSTED_HINT = "; name the authority of the server's certificate with sslrootcert";
+    private static final String PLAIN_HINT = " Turn it on there, or see docs/operating/databases.md#tls";
 
     private SqlErrors()
     {
@@ -29,7 +30,8 @@ final class SqlErrors
         final Failure failure = cause instanceof SQLiteException sqlite ? ofSqlite(sqlite) : ofPostgres(cause);
         return new DatabaseException(isCommit && failure == Failure.AWAY ? Failure.UNKNOWN : failure,
             url + ": " + String.valueOf(cause.getMessage()).lines().findFirst().orElse("") +
-            (cause.getCause() instanceof SSLHandshakeException ? UNTRUSTED_HINT : ""), cause);
+            (cause.getCause() instanceof SSLHandshakeException ? UNTRUSTED_HINT :
+            String.valueOf(cause.getMessage()).contains("does not support SSL") ? PLAIN_HINT : ""), cause);
     }
 
     /** True if waiting does not help: the file is no database, or the database or a privilege does not exist. */

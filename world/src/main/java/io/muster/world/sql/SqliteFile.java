@@ -96,6 +96,8 @@ final class SqliteFile
         config.setPragma(SQLiteConfig.Pragma.WAL_AUTOCHECKPOINT, String.valueOf(CHECKPOINT_PAGES));
         config.setGetGeneratedKeys(false);
         config.enforceForeignKeys(true);
+        // Otherwise the file keeps what a deleted account has written.
+        config.setPragma(SQLiteConfig.Pragma.SECURE_DELETE, "true");
         final SQLiteDataSource source = new SQLiteDataSource(config)
         {
             @Override

@@ -105,6 +105,27 @@ public final class EventPublisher
         return DONE;
     }
 
+    /** Returns an event as a line for {@link #emitLines}. Its sequence may go back when a backup is restored. */
+    public static String lineOf(
+        final String ownSource,
+        final long number,
+        final long timeMs,
+        final EventType type,
+        final String key,
+        final Object... values)
+    {
+        return new CloudEvent(ownSource, number, timeMs, type, key, type.data(values), true).toJson();
+    }
+
+    /** Emits events that the caller keeps until the future completes, which is when the store has them. */
+    public synchronized CompletableFuture<Void> emitLines(final List<String> lines)
+    {
+        open.events.addAll(lines);
+        final CompletableFuture<Void> stored = stored();
+        wake.run();
+        return stored;
+    }
+
     /** Emits the deletion of an account, as {@link #emitOnce} does. */
     public CompletableFuture<Void> emitDeletion(final long accountId, final long deletedMs)
     {

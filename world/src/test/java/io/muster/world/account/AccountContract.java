@@ -635,7 +635,7 @@ abstract class AccountContract
         operator.setPassword(ada.accountId(), NEW_PASSWORD).join();
 
         expect(ACCOUNT_UNKNOWN, world.login(DEVICE, false, "", "", secretOf("thief")));
-        expect(CREDENTIAL_WRONG, world.login(EMAIL, false, "", "thief@example.org", PASSWORD));
+        expect(CREDENTIAL_WRONG, world.login(EMAIL, false, "", "thief@example.org", NEW_PASSWORD));
         assertEquals(ada.accountId(), expect(NONE, world.password("Ada", NEW_PASSWORD)).accountId());
     }
 
@@ -754,7 +754,25 @@ abstract class AccountContract
 
     private static List<String> stepsOf(final AccountNode emitter)
     {
-        return emitter.events.stream().map((it) -> it.replaceAll(".*muster.account.(.*?).v1.*", "$1")).toList();
+        return emitter.events.stream().distinct().map((it) -> it.replaceAll(".*muster\\.\\w+\\.(.*?).v1.*", "$1"))
+            .toList();
+    }
+
+    @Test
+    void shouldEmitTheEventsOfADeadNodeInTheirOrder()
+    {
+        node.storesEvents = false;
+        final long ada = expect(NONE, world.device("phone", "Ada")).accountId();
+        Stream.of(1, 2).forEach((attempt) -> operator.ban(ada, "cheating", 0).join());
+        expect(NONE, world.device("tablet", "Bob"));
+
+        final AccountNode other = world.start();
+        other.accounts.operations().unban(ada).join();
+        assertEquals(List.of("created", "banned", "logged-out", "unbanned"), stepsOf(other));
+
+        world.nowMs.addAndGet(AccountEvents.ORPHANED_MS);
+        Await.until(60, () -> "Bob's event", () -> stepsOf(other.sweep()).size() == 5);
+        Await.until(60, () -> "an empty table", () -> world.start().events.isEmpty());
     }
 
     @Test
@@ -895,8 +913,7 @@ abstract class AccountContract
     /** Waits for the printed mail with a number, from 1. */
     String mailedCode(final int number)
     {
-        Await.until(60, () -> "mail " + number, () -> node.warnings.size() >= number);
-        return node.warnings.get(number - 1).replaceFirst(".* (\\w{5}-\\w{5}) .*", "$1");
+        return node.mailedCode(number);
     }
 
     void expectOutage(final Answer login)

@@ -25,7 +25,7 @@ import io.muster.codecs.UserRenamedEncoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.codecs.world.NameKey;
-import io.muster.node.link.ClusterRules;
+import io.muster.node.Await;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.world.DatabaseIds;
@@ -53,6 +53,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -82,6 +84,8 @@ final class AccountNode implements WorldBackend, EventIntake
     private final EventPublisher publisher;
 
     boolean isLinked = true;
+    volatile int level = MessageHeaderEncoder.SCHEMA_VERSION;
+    volatile boolean storesEvents = true;
 
     /** The fields of Authenticated, NameChecked, AccountDescribed or CallRefused. */
     record Answer(
@@ -94,11 +98,13 @@ final class AccountNode implements WorldBackend, EventIntake
         String token,
         long untilMs,
         String detail,
-        List<Credential> credentials)
+        List<Credential> credentials,
+        long credentialId,
+        boolean isStale)
     {
         static Answer of(final RefusalCode code, final long untilMs, final String detail)
         {
-            return new Answer(code, 0, "", null, 0, false, "", untilMs, detail, List.of());
+            return new Answer(code, 0, "", null, 0, false, "", untilMs, detail, List.of(), 0, false);
         }
     }
 
@@ -118,7 +124,7 @@ final class AccountNode implements WorldBackend, EventIntake
         accounts = new Accounts(accountSettings, store, outbox, publisher, counters, clock, warnings::add);
         agent = new WorldAgent(41, () -> 0, (listener) -> this, () -> new DatabaseIds(0, 0, 0, 0), outbox,
             new WorldFeatures(outbox, store, accounts.messages()), counters);
-        accounts.followLevel(() -> ClusterRules.LEVEL_MIN);
+        accounts.followLevel(() -> level);
         event((buffer, encoder) ->
         {
             final SlotsChangedEncoder slots = new SlotsChangedEncoder().wrapAndApplyHeader(buffer, 0, encoder);
@@ -144,6 +150,15 @@ final class AccountNode implements WorldBackend, EventIntake
         return command.name() + " " + command.isFinal();
     }
 
+    /** Waits for the printed mail with a code that has a number, from 1. */
+    String mailedCode(final int number)
+    {
+        final Supplier<List<String>> codes = () -> Pattern.compile(" ([A-Z0-9]{5}-[A-Z0-9]{5}) ")
+            .matcher(warnings.toString()).results().map((it) -> it.group(1)).toList();
+        Await.until(HANG_S, () -> "mail " + number, () -> codes.get().size() >= number);
+        return codes.get().get(number - 1);
+    }
+
     private void storeEvents()
     {
         publisher.poll(0);
@@ -152,6 +167,10 @@ final class AccountNode implements WorldBackend, EventIntake
     @Override
     public CompletableFuture<Void> append(final List<String> lines)
     {
+        if (!storesEvents)
+        {
+            return new CompletableFuture<>();
+        }
         events.addAll(lines);
         return CompletableFuture.completedFuture(null);
     }
@@ -265,7 +284,7 @@ final class AccountNode implements WorldBackend, EventIntake
         final DirectBuffer message = encode(call);
         return (buffer, encoder) -> new PlayerCallEncoder().wrapAndApplyHeader(buffer, 0, encoder).connectionId(1)
             .accountId(login.accountId).networkHigh(network).networkLow(0).nodeId(SESSION_NODE).keyEpoch(login.keyEpoch)
-            .putMessage(message, 0, message.capacity()).limit();
+            .credentialId(login.credentialId).putMessage(message, 0, message.capacity()).limit();
     }
 
     @Override
@@ -320,7 +339,8 @@ final class AccountNode implements WorldBackend, EventIntake
                 return new Answer(login.code(), login.accountId(), name,
                     new NameKey(login.nameKeyHigh(), login.nameKeyLow()), login.keyEpoch(),
                     login.isCreated() == BooleanType.TRUE, view.getStringWithoutLengthAscii(0, view.capacity()),
-                    login.untilMs(), login.detail(), List.of());
+                    login.untilMs(), login.detail(), List.of(), login.credentialId(),
+                    login.isStale() == BooleanType.TRUE);
             case NameCheckedDecoder.TEMPLATE_ID:
                 return Answer.of(new NameCheckedDecoder().wrapAndApplyHeader(buffer, 0, header).code(), 0, "");
             case CredentialConfirmedDecoder.TEMPLATE_ID:
@@ -338,7 +358,8 @@ final class AccountNode implements WorldBackend, EventIntake
                 reply.credentials().forEach(
                     (it) -> credentials.add(new Credential(it.credentialId(), it.kind(), "", it.label(), 0)));
                 return new Answer(
-                    RefusalCode.NONE, reply.accountId(), reply.name(), null, 0, false, "", 0, "", credentials);
+                    RefusalCode.NONE, reply.accountId(), reply.name(), null, 0, false, "", 0, "", credentials, 0,
+                    false);
         }
     }
 

@@ -50,6 +50,6 @@ class MailTextTest
     private MailText read(final String text) throws IOException
     {
         final Path file = Files.writeString(folder.resolve("verify.txt"), text.replace('~', '\n'));
-        return MailText.of("mail.verifyFile", file.toString(), "Usual\n{code}", warnings::add);
+        return MailText.of("mail.verifyFile", file.toString(), MailText.CODE, "Usual\n{code}", warnings::add);
     }
 }

@@ -33,8 +33,8 @@ class PostgresServerTest
     @ParameterizedTest
     @ValueSource(strings = {
         "postgres://ada:hunter2@db/game", "postgres://ada@db/game?password=hunter2", "postgres://ada:hunter2/x@db/game",
-        "postgres://db/game?ssl-verify=true", "postgres://db/game?tls=true",
-        "postgres://db/game?sslmode=require&tlsSkipVerify=false" })
+        "postgres://localhost/game?ssl-verify=true", "postgres://localhost/game?tls=true",
+        "postgres://localhost/game?sslmode=require&tlsSkipVerify=false" })
     void shouldRefuseAPasswordAndAnUnknownParameterOfTls(final String url)
     {
         final CodedException error =
@@ -83,5 +83,17 @@ class PostgresServerTest
 
         assertEquals(List.of("verify-full", DefaultJavaSSLFactory.class.getName()),
             List.of(source.getSslMode(), source.getSslfactory()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "db:5432/game | verify-full", "db/game?sslmode=require | verify-full", "localhost,db/game | verify-full",
+        "127.0.0.1.example.com/game | verify-full", "db/game?sslmode=verify-ca | verify-ca",
+        "db/game?sslmode=require&sslrootcert=ca.pem | require", "db/game?sslmode=disable | disable",
+        "127.0.0.1:5432,[::1]/game |", "localhost/game?sslmode=require | require" })
+    void shouldVerifyEachServerOnAnotherMachine(final String rest, final String mode)
+    {
+        assertEquals(mode, ((PGSimpleDataSource)new PostgresServer(DatabaseUrl.parse("store.url", "postgres://" + rest))
+            .dataSource(() -> "")).getSslMode());
     }
 }

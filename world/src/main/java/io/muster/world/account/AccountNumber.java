@@ -1,0 +1,22 @@
+package io.muster.world.account;
+
+import java.util.Map;
+
+/** The numbers that only some accounts have. The databases store them by these names. */
+enum AccountNumber
+{
+    /** The time at which the player proved the present address. */
+    VERIFIED_MS,
+    /** The time of the last logout everywhere. */
+    REVOKED_MS,
+    /** The JWT with the latest expiry that the account has shown: its digest, first use and expiry. */
+    JWT_DIGEST, JWT_SEEN_MS, JWT_EXPIRES_MS,
+    /** The sequence number of the last event. */
+    LAST_EVENT;
+
+    /** Returns 0 for a number that was never set. */
+    long in(final Map<AccountNumber, Long> numbers)
+    {
+        return numbers.getOrDefault(this, 0L);
+    }
+}

@@ -1,0 +1,69 @@
+package io.muster.world.account;
+
+import io.muster.codecs.CredentialKind;
+import io.muster.codecs.RefusalCode;
+
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import static io.muster.world.account.AccountNumber.JWT_DIGEST;
+import static io.muster.world.account.AccountNumber.JWT_EXPIRES_MS;
+import static io.muster.world.account.AccountNumber.JWT_SEEN_MS;
+import static io.muster.world.account.AccountNumber.REVOKED_MS;
+
+/**
+ * A verified credential without a password. A JWT is valid until it expires, so a copy of it is judged by its age.
+ *
+ * @param digest   of a JWT.
+ * @param issuedMs the second in which a JWT was issued; 0 if it does not say.
+ */
+record Proof(CredentialKey key, long digest, long issuedMs, long expiresMs)
+{
+    /** An older JWT logs in, but changes no credential. */
+    static final long RECENT_MS = TimeUnit.MINUTES.toMillis(5);
+
+    private static final long LAST_MS_OF_SECOND = 999;
+
+    static Proof of(final CredentialKey key)
+    {
+        return new Proof(key, 0, 0, 0);
+    }
+
+    /**
+     * Refuses a JWT from before the last revocation of a locked account, with TOKEN_EXPIRED.
+     *
+     * @return true if the proof is too old for a change of the account.
+     */
+    boolean isStaleFor(final AccountRows rows, final AccountRow account, final long nowMs)
+    {
+        if (key.kind() != CredentialKind.JWT)
+        {
+            return false;
+        }
+        // A ban is a revocation too, but the player must learn the reason.
+        account.requireActive(nowMs);
+
+        final Map<AccountNumber, Long> numbers = rows.numbers(account.id());
+        final long timeMs = timeOf(numbers, nowMs);
+        AccountRefusal.require(timeMs > REVOKED_MS.in(numbers), RefusalCode.TOKEN_EXPIRED);
+        if (digest != JWT_DIGEST.in(numbers) && expiresMs >= JWT_EXPIRES_MS.in(numbers))
+        {
+            rows.setNumbers(account.id(), Map.of(JWT_DIGEST, digest, JWT_SEEN_MS, nowMs, JWT_EXPIRES_MS, expiresMs));
+        }
+        return nowMs - timeMs > RECENT_MS;
+    }
+
+    /**
+     * Returns the time at which the JWT was issued. A new one may be from the very second of a revocation. Without
+     * {@code iat}, a JWT is as much older than the newest known one as it expires earlier.
+     */
+    private long timeOf(final Map<AccountNumber, Long> numbers, final long nowMs)
+    {
+        final long seenMs = JWT_SEEN_MS.in(numbers);
+        final long earlierByMs = JWT_EXPIRES_MS.in(numbers) - expiresMs;
+        final long claimedMs = issuedMs == 0 ? earlierByMs > 0 ? seenMs - earlierByMs : nowMs + 1 :
+            earlierByMs > 0 ? issuedMs : issuedMs + LAST_MS_OF_SECOND;
+
+        return digest == JWT_DIGEST.in(numbers) ? Math.min(claimedMs, seenMs) : claimedMs;
+    }
+}

@@ -1,0 +1,228 @@
+package io.muster.world.account;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import io.muster.codecs.RefusalCode;
+import io.muster.node.Await;
+import io.muster.node.platform.FileModes;
+import io.muster.world.account.AccountNode.Answer;
+import io.muster.world.link.Outbox;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Date;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import static io.muster.codecs.CredentialKind.DEVICE;
+import static io.muster.codecs.CredentialKind.EMAIL;
+import static io.muster.codecs.CredentialKind.JWT;
+import static io.muster.codecs.RefusalCode.MAIL_SENT;
+import static io.muster.codecs.RefusalCode.NONE;
+import static io.muster.codecs.RefusalCode.TOKEN_EXPIRED;
+import static io.muster.world.account.AccountFixture.PASSWORD;
+import static io.muster.world.account.AccountFixture.secretOf;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Each way into an account against each way of recovery, as in the table of the reference. */
+class RecoveryTest
+{
+    private static final String ADA = "ada@example.org";
+    private static final String SECRET = "a shared secret of more than 32 bytes";
+    private static final String NEW_PASSWORD = "another long password";
+
+    @TempDir
+    private Path directory;
+    private AccountFixture world;
+    private AccountNode node;
+    private int codes;
+
+    @BeforeEach
+    void start() throws IOException
+    {
+        final Path secret = directory.resolve("secret");
+        FileModes.createFile(secret, FileModes.PRIVATE_FILE);
+        world = new AccountFixture(AccountFixture.sqlite(directory));
+        node = world.start("mail.url", "print", "issuers", "studio", "issuer.studio.issuer", "studio",
+            "issuer.studio.audience", "game", "issuer.studio.secretFile", Files.writeString(secret, SECRET).toString());
+    }
+
+    @AfterEach
+    void stop()
+    {
+        world.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "logout,          password address own-device other-device early-link late-link",
+        "password change, address own-device early-link late-link",
+        "mailed reset,    address early-link",
+        "operator,        ''",
+        "operator keeps,  address own-device other-device early-link late-link" })
+    void shouldLeaveOnlySomeWaysIn(final String recovery, final String expected) throws JOSEException
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        expect(NONE, world.link(ada, EMAIL, ADA, PASSWORD));
+        final String usedJwt = jwt("early", true);
+        expect(NONE, world.link(ada, JWT, "", usedJwt));
+        verify(ada);
+        expect(NONE, world.link(ada, DEVICE, "", secretOf("thief")));
+        expect(NONE, world.link(ada, JWT, "", jwt("late", true)));
+        final String unusedJwt = jwt("early", true);
+        final String oldCode = askForReset();
+        pass(1);
+
+        switch (recovery)
+        {
+            case "logout" -> expect(NONE, world.logOutEverywhere(ada));
+            case "password change" -> expect(NONE, world.changePassword(ada, PASSWORD, NEW_PASSWORD));
+            case "mailed reset" -> expect(NONE, world.reset(ADA, askForReset(), NEW_PASSWORD));
+            default -> node.accounts.operations()
+                .setPassword(ada.accountId(), NEW_PASSWORD, recovery.endsWith("keeps")).join();
+        }
+
+        pass(1);
+        final Map<String, Outbox.Encoding> ways = new LinkedHashMap<>();
+        ways.put("token", world.token(ada));
+        ways.put("used-jwt", loginBy(usedJwt));
+        ways.put("unused-jwt", loginBy(unusedJwt));
+        ways.put("old-code", world.reset(ADA, oldCode, NEW_PASSWORD));
+        ways.put("password", world.login(EMAIL, false, "", ADA, PASSWORD));
+        ways.put("address", world.login(EMAIL, false, "", ADA, recovery.equals("logout") ? PASSWORD : NEW_PASSWORD));
+        ways.put("own-device", world.login(DEVICE, false, "", "", secretOf("phone")));
+        ways.put("other-device", world.login(DEVICE, false, "", "", secretOf("thief")));
+        ways.put("early-link", loginBy(jwt("early", true)));
+        ways.put("late-link", loginBy(jwt("late", true)));
+        assertEquals(expected, ways.keySet().stream().filter((it) -> node.ask(ways.get(it)).code() == NONE)
+            .collect(Collectors.joining(" ")));
+    }
+
+    @Test
+    void shouldRemoveTheLoginsOfAStrangerWhoHasSignedUpWithTheAddress() throws JOSEException
+    {
+        final Answer stranger = expect(NONE, world.login(EMAIL, true, "Eve", ADA, PASSWORD));
+        expect(NONE, world.link(stranger, JWT, "", jwt("eve", true)));
+        pass(1);
+
+        expect(NONE, world.reset(ADA, askForReset(), NEW_PASSWORD));
+
+        pass(1);
+        expect(RefusalCode.ACCOUNT_UNKNOWN, loginBy(jwt("eve", true)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { true, false })
+    void shouldJudgeAJwtByItsAge(final boolean hasIssueTime) throws JOSEException
+    {
+        final String first = jwt("ada", hasIssueTime);
+        assertFalse(expect(NONE, world.login(JWT, true, "Ada", "", first)).isStale());
+
+        pass(302);
+        final Answer late = expect(NONE, loginBy(first));
+        assertTrue(late.isStale());
+        expect(TOKEN_EXPIRED, world.confirm(late, JWT, "", first));
+        final String second = jwt("ada", hasIssueTime);
+        expect(NONE, world.confirm(late, JWT, "", second));
+
+        expect(NONE, world.logOutEverywhere(late));
+        expect(TOKEN_EXPIRED, loginBy(second));
+        pass(1);
+        assertFalse(expect(NONE, loginBy(jwt("ada", hasIssueTime))).isStale());
+        List.of(first, second).forEach((it) -> expect(TOKEN_EXPIRED, loginBy(it)));
+    }
+
+    @Test
+    void shouldTellTheVerifiedAddressOfItsRemovalEvenBeyondTheLimit()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        final Credential address = expect(NONE, world.link(ada, EMAIL, ADA, PASSWORD)).credentials().stream()
+            .filter((it) -> it.kind() == EMAIL).findFirst().orElseThrow();
+        verify(ada);
+        expect(NONE, world.link(ada, DEVICE, "", secretOf("thief")));
+        IntStream.range(0, ChangeNotices.HOURLY_MAX).forEach((i) -> expect(NONE, world.rename(ada, "Eve" + i)));
+
+        expect(NONE, world.unlink(ada, address));
+        expect(NONE, world.link(ada, EMAIL, "eve@example.org", PASSWORD));
+
+        final List<String> notices = node.warnings.stream().filter((it) -> it.contains("was changed:")).toList();
+        assertEquals(ChangeNotices.HOURLY_MAX + 1, notices.size());
+        assertTrue(notices.getFirst().matches("mail to " + ADA + ".*A device was added.*"), notices::toString);
+        assertTrue(notices.getLast().matches("mail to " + ADA + ".*address was removed.*"), notices::toString);
+    }
+
+    @Test
+    void shouldLeaveTheAddressOfADeletedAccountInNoFile()
+    {
+        final Answer ada = expect(NONE, world.login(EMAIL, true, "Ada", ADA, PASSWORD));
+        assertTrue(hasInFiles(ADA));
+
+        node.accounts.operations().delete(ada.accountId()).join();
+
+        Await.until(60, () -> "a clean file", () -> node.sweep() != null && !hasInFiles(ADA));
+    }
+
+    /** Another process reads, since closing a file here would release the locks of SQLite. */
+    private boolean hasInFiles(final String text)
+    {
+        return assertDoesNotThrow(() ->
+            new ProcessBuilder("grep", "-rqaF", text, directory.toString()).start().waitFor() == 0);
+    }
+
+    private void verify(final Answer login)
+    {
+        pass(1);
+        expect(NONE, world.verify(login, null));
+        expect(NONE, world.verify(login, node.mailedCode(++codes)));
+    }
+
+    private String askForReset()
+    {
+        expect(MAIL_SENT, world.forgot(ADA));
+        return node.mailedCode(++codes);
+    }
+
+    private void pass(final int seconds)
+    {
+        world.nowMs.addAndGet(1_000L * seconds);
+    }
+
+    private String jwt(final String subject, final boolean hasIssueTime) throws JOSEException
+    {
+        final SignedJWT token = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), new JWTClaimsSet.Builder()
+            .issuer("studio").audience("game").subject(subject).expirationTime(new Date(world.nowMs.get() + 1_800_000))
+            .issueTime(hasIssueTime ? new Date(world.nowMs.get()) : null).build());
+        token.sign(new MACSigner(SECRET));
+        return token.serialize();
+    }
+
+    private Outbox.Encoding loginBy(final String jwt)
+    {
+        return world.login(JWT, false, "", "", jwt);
+    }
+
+    private Answer expect(final RefusalCode code, final Outbox.Encoding request)
+    {
+        final Answer answer = node.ask(request);
+        assertEquals(code, answer.code(), node.warnings::toString);
+        return answer;
+    }
+}
