@@ -2,9 +2,15 @@ package io.muster.node.key;
 
 import io.muster.node.error.CodedException;
 
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +28,7 @@ public final class PageKey
     /** The key of a process that has none. */
     public static final PageKey NONE = new PageKey(null);
 
+    private static final String HMAC = "HmacSHA256";
     private static final String FILE_NAME = "cluster.key";
     /** All users of a file share its certificates, and the sessions of TLS. */
     private static final Map<Path, PageKey> OF_FILES = new ConcurrentHashMap<>();
@@ -50,6 +57,35 @@ public final class PageKey
     public Encryption step()
     {
         return read().encryption();
+    }
+
+    /** Returns the value that shows a page that its caller has the key, or empty without a valid file. */
+    public Optional<String> proof()
+    {
+        return read().secrets().stream().findFirst().map(PageKey::proofOf);
+    }
+
+    /** True if a value or null is the proof of one of the secrets, and if there is no key to prove. */
+    public boolean accepts(final String proof)
+    {
+        final byte[] given = String.valueOf(proof).getBytes(StandardCharsets.UTF_8);
+
+        return file == null || read().secrets().stream()
+            .anyMatch((it) -> MessageDigest.isEqual(proofOf(it).getBytes(StandardCharsets.UTF_8), given));
+    }
+
+    private static String proofOf(final byte[] secret)
+    {
+        try
+        {
+            final Mac mac = Mac.getInstance(HMAC);
+            mac.init(new SecretKeySpec(secret, HMAC));
+            return HexFormat.of().formatHex(mac.doFinal("muster status pages".getBytes(StandardCharsets.UTF_8)));
+        }
+        catch (final GeneralSecurityException ex)
+        {
+            throw new IllegalStateException("every JDK has " + HMAC, ex);
+        }
     }
 
     /** Returns the certificates of the present secrets, or empty without a valid file. */

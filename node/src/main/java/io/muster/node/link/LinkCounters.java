@@ -27,6 +27,7 @@ public final class LinkCounters
     final AtomicCounter sessionsFailed;
     final AtomicCounter position;
     final AtomicCounter registered;
+    final AtomicCounter featureLevel;
     final DurationHistogram latency;
     final CommandCounts commands;
 
@@ -52,6 +53,7 @@ public final class LinkCounters
         sessions = counters.counter("link_sessions_total", "cluster sessions opened");
         sessionsFailed = counters.counter("link_sessions_failed_total", "cluster sessions that failed");
         position = counters.counter("link_position", "highest log position seen in events");
+        featureLevel = counters.counter("link_feature_level", "feature level that the master has last announced");
         registered = counters.counter("link_registered", "1 while this node is registered");
         latency = counters.histogram("muster_control_seconds", "time from sending a command to its acknowledgement");
         commands = new CommandCounts((name) ->

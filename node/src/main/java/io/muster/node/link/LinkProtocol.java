@@ -382,14 +382,20 @@ public final class LinkProtocol
             incarnations.onRegistered(takenNs);
             commands.onLease(TimeUnit.MILLISECONDS.toNanos(event.leaseMs()));
             become(State.REGISTERED);
-            listener.onRules(new ClusterRules(level));
+            onRules(level);
             listener.onRegistered(event.leaseMs());
         }
     }
 
     private void on(final RulesChangedDecoder event)
     {
-        listener.onRules(new ClusterRules(event.featureLevel()));
+        onRules(event.featureLevel());
+    }
+
+    private void onRules(final int level)
+    {
+        counters.featureLevel.set(level);
+        listener.onRules(new ClusterRules(level));
     }
 
     private void on(final CommandsHeldDecoder event)

@@ -33,15 +33,16 @@ import java.util.regex.Pattern;
  */
 public final class HttpPageServer implements AutoCloseable
 {
+    static final String PROOF_HEADER = "muster-key";
     static final int CONNECTIONS_MAX = 64;
     static final int LIMIT_MS = 5_000;
 
     static final int OK = 200;
     static final int UNAUTHORIZED = 401;
+    static final int FORBIDDEN = 403;
     static final int METHOD_NOT_ALLOWED = 405;
     static final int UPGRADE_REQUIRED = 426;
     private static final int BAD_REQUEST = 400;
-    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int MISDIRECTED = 421;
     private static final int INTERNAL_ERROR = 500;
@@ -56,6 +57,7 @@ public final class HttpPageServer implements AutoCloseable
     private final AccessToken token;
     private PageKey key = PageKey.NONE;
     private Predicate<Socket> isOfThisMachine;
+    private Predicate<String> needsKey = (path) -> false;
 
     /** A request for a page. @param parameters of the query string, decoded. */
     public record PageRequest(Map<String, String> parameters, byte[] body)
@@ -137,6 +139,13 @@ public final class HttpPageServer implements AutoCloseable
     {
         key = pageKey;
         isOfThisMachine = isLocal;
+        return this;
+    }
+
+    /** Chooses the paths for which a caller must prove the cluster's key too, since scrapers have the token. */
+    HttpPageServer requireKeyFor(final Predicate<String> path)
+    {
+        needsKey = path;
         return this;
     }
 
@@ -268,7 +277,8 @@ public final class HttpPageServer implements AutoCloseable
         }
         if (hasToken)
         {
-            return null;
+            return !needsKey.test(head.path()) || key.accepts(head.headers().get(PROOF_HEADER)) ? null :
+                PageReply.of(FORBIDDEN, ErrorCode.PAGE_KEY_DIFFERS.code() + " this page needs the cluster's key\n");
         }
         if (token != null)
         {

@@ -7,12 +7,13 @@ import io.muster.node.key.PageKey;
 import io.muster.node.machine.Preflight;
 import io.muster.node.status.HttpCaller.HttpReply;
 
+import javax.net.ssl.SSLException;
 import java.io.IOException;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.net.ssl.SSLException;
 
 /**
  * Calls status pages and host agents. From the step {@code send} of the key file it uses TLS, and nothing that a peer
@@ -27,6 +28,20 @@ public record PageCaller(HttpCaller http, PageKey key)
 
     /** As {@link HttpCaller#send}. @param url begins with {@code http:}. */
     public HttpReply send(final String url, final Map<String, String> headers, final byte[] bodyOrNull)
+        throws IOException
+    {
+        final Map<String, String> all = new HashMap<>(headers);
+        key.proof().ifPresent((proof) -> all.put(HttpPageServer.PROOF_HEADER, proof));
+
+        final HttpReply reply = sendByStep(url, all, bodyOrNull);
+        if (reply.status() == HttpPageServer.FORBIDDEN && reply.text().startsWith(ErrorCode.PAGE_KEY_DIFFERS.code()))
+        {
+            warn(URI.create(url), "needs the cluster's key, which this process lacks");
+        }
+        return reply;
+    }
+
+    private HttpReply sendByStep(final String url, final Map<String, String> headers, final byte[] bodyOrNull)
         throws IOException
     {
         final URI target = URI.create(url);
@@ -76,7 +91,7 @@ public record PageCaller(HttpCaller http, PageKey key)
         if (!reason.equals(WARNINGS.put(target.getRawAuthority(), reason)))
         {
             System.err.println("muster: " + ErrorCode.PAGE_KEY_DIFFERS.code() + " " + target.getRawAuthority() + " " +
-                reason + "; see docs/operating/encryption.md");
+                reason + "; see docs/operating/security.md");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.node.status;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.muster.codecs.Capability;
 import io.muster.node.alert.NodeAlerts;
 import io.muster.node.metrics.CounterNames;
 import io.muster.node.metrics.MetricsText;
@@ -27,7 +28,8 @@ import static io.muster.node.text.PlainJson.JSON;
  * The status page of a process over HTTP: {@code /status} (one flat JSON object), {@code /metrics} (Prometheus text)
  * and the probes {@code /startedz}, {@code /livez}, {@code /readyz} and {@code /stopsafe} (200 or 503). A replica also
  * has {@code /query}, which accepts a query message and returns the message with its result. Only the probes,
- * {@code /replica} and the {@code /certificates} of TLS are available without the token.
+ * {@code /replica} and the {@code /certificates} of TLS are available without the token. The token
+ * alone opens only {@code /status} and {@code /metrics}; the other pages also need the cluster's key.
  * The page has threads of its own. With port 0 there is no page.
  */
 public final class StatusPage implements AutoCloseable
@@ -38,6 +40,7 @@ public final class StatusPage implements AutoCloseable
     /** Maximum number of queries that wait for their results; more are refused, so that the other pages still reply. */
     private static final int QUERIES_MAX = 16;
 
+    private static final int LEVEL_WITHOUT_KEYS = Capability.ONE_BEHAVIOUR.level() - 1;
     private static final String MESSAGE = "application/octet-stream";
     private static final String JSON_TYPE = "application/json";
     private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
@@ -183,6 +186,7 @@ public final class StatusPage implements AutoCloseable
         final AccessToken token = settings.tokenFile().isEmpty() ?
             null : AccessToken.read(StatusSettings.TOKEN_FILE, Path.of(settings.tokenFile()));
         pages = new HttpPageServer(settings.host(), settings.port(), token).encryptedBy(settings.key())
+            .requireKeyFor(this::needsKey)
             .get("/status", (request) -> PageReply.of(200, JSON_TYPE, status()))
             .get("/settings", (request) ->
                 PageReply.of(200, JSON_TYPE, JSON.writeValueAsString(descriptions.get()) + "\n"))
@@ -216,6 +220,13 @@ public final class StatusPage implements AutoCloseable
         {
             pages.close();
         }
+    }
+
+    /** Processes of release 0.5 send only the token, so it opens all pages until their upgrade is finalized. */
+    private boolean needsKey(final String path)
+    {
+        return !path.equals("/status") && !path.equals("/metrics") && counters.entries().stream()
+            .noneMatch((it) -> it.name().endsWith("feature_level") && it.counter().get() == LEVEL_WITHOUT_KEYS);
     }
 
     private PageReply result(final byte[] query)

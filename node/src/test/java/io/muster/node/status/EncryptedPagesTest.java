@@ -2,6 +2,8 @@ package io.muster.node.status;
 
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.key.PageKey;
+import io.muster.node.machine.Preflight;
+import io.muster.node.settings.StatusSettings;
 import io.muster.node.status.HttpCaller.HttpReply;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.tls.PemFile;
@@ -13,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -29,9 +34,6 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSocket;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -198,6 +200,29 @@ class EncryptedPagesTest
         assertFalse(isServed(client));
         assertFalse(isServed(client));
         assertTrue(isServed(key("client", NEW + REQUIRE)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "0, 403", "7, 200", "8, 403" })
+    void shouldLetTheTokenAloneOnlyReadOnceTheUpgradeIsFinalized(final int level, final int status) throws IOException
+    {
+        final Counters counters = new Counters();
+        counters.counter("link_feature_level", "").set(level);
+        DurableFiles.writeSecret(folder.resolve("token"), token.value());
+        final int port = Preflight.resolveUdpPort(HOST, 0);
+        final PageKey own = key("own", NEW + OLD);
+        try (StatusPage page = new StatusPage(
+            new StatusSettings(HOST, port, folder.resolve("token").toString(), own), counters, () -> true))
+        {
+            page.command("/grant", (request) -> PageReply.of(200, "done")).start();
+            final String base = "http://" + HOST + ":" + port;
+
+            assertEquals(200, HTTP.send(base + "/metrics", authorized, null).status());
+            assertEquals(status, HTTP.send(base + "/settings", authorized, null).status());
+            assertEquals(status, HTTP.send(base + "/grant", authorized, new byte[0]).status());
+            assertEquals(
+                200, new PageCaller(HTTP, key("old", OLD)).send(base + "/grant", authorized, new byte[0]).status());
+        }
     }
 
     private boolean isServed(final PageKey client)
