@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -183,6 +184,11 @@ final class CaptureQueue implements AutoCloseable
             document.rollbackOnClose();
             throw failure;
         }
+    }
+
+    boolean writesTo(final List<Path> files)
+    {
+        return files.contains(file);
     }
 
     /** Closes the present file, and deletes it if it is empty. */

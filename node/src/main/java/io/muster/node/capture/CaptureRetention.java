@@ -47,6 +47,19 @@ final class CaptureRetention
         }
     }
 
+    /** Returns the files whose last message is older than {@code capture.keep}. */
+    static List<Path> expired(final CaptureSettings settings, final long nowMs)
+    {
+        return ClosedCaptures.in(settings.dir, false).stream()
+            .filter((file) -> file.toFile().lastModified() < nowMs - settings.keepMs).toList();
+    }
+
+    /** Starts to delete files that nobody writes. */
+    static void deleteSoon(final List<Path> files)
+    {
+        startThread(() -> files.forEach(ClosedCaptures::delete));
+    }
+
     /** Waits until the selected files are deleted. */
     void await()
     {

@@ -14,6 +14,7 @@ public final class CaptureSettings
     /** The directory of the files, or null if nothing is captured. No other process may write there. */
     public final Path dir;
     public final long bytesMax;
+    final long keepMs;
     public final long rollBytes;
     public final long rollAgeMs;
     public final int ringBytes;
@@ -26,6 +27,8 @@ public final class CaptureSettings
         final String text = settings.text("capture.dir", "", "directory for captured messages; empty: no capture");
         dir = text.isEmpty() ? null : Path.of(text).toAbsolutePath().normalize();
         bytesMax = settings.bytes("capture.max", "1g", "8m", "1024g", "disk space; the oldest files are deleted");
+        keepMs = TimeUnit.NANOSECONDS.toMillis(
+            settings.durationNs("capture.keep", "720h", "1h", "87600h", "age at which a file is deleted"));
         rollBytes = settings.bytes("capture.roll", "64m", "1m", "16g", "size at which a new file is started");
         rollAgeMs = TimeUnit.NANOSECONDS.toMillis(settings.durationNs(
             "capture.rollAge", "10m", "1s", "24h", "age at which a new file is started"));

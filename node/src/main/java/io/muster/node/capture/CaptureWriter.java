@@ -7,6 +7,8 @@ import org.agrona.concurrent.EpochClock;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import static io.muster.node.error.ErrorCode.DIRECTORY_UNWRITABLE;
@@ -18,6 +20,7 @@ import static io.muster.node.error.ErrorCode.DISK_FULL;
  */
 public final class CaptureWriter implements Agent
 {
+    private static final long EXPIRY_MS = TimeUnit.HOURS.toMillis(1);
     private static final long RETRY_MS = TimeUnit.SECONDS.toMillis(5);
     private static final long RETRY_MAX_MS = TimeUnit.MINUTES.toMillis(5);
 
@@ -33,6 +36,7 @@ public final class CaptureWriter implements Agent
     private final CaptureLock lock;
     private CaptureQueue queue;
     private long batchSeq;
+    private long expiryMs;
     private boolean isShortOfSpace;
     private long retryMs;
     /** 0 if the last attempt was successful. */
@@ -68,6 +72,7 @@ public final class CaptureWriter implements Agent
     @Override
     public int doWork()
     {
+        expireIfDue();
         batch.scan();
         while (batch.fill())
         {
@@ -97,6 +102,27 @@ public final class CaptureWriter implements Agent
     public String roleName()
     {
         return "capture";
+    }
+
+    /** The files of an idle node expire too, so this does not wait for a new file. */
+    private void expireIfDue()
+    {
+        if (Math.abs(clock.time() - expiryMs) >= EXPIRY_MS)
+        {
+            expiryMs = clock.time();
+            attempt(() ->
+            {
+                final List<Path> files = CaptureRetention.expired(settings, expiryMs);
+                if (!files.isEmpty())
+                {
+                    if (queue != null && queue.writesTo(files))
+                    {
+                        closeQueue();
+                    }
+                    CaptureRetention.deleteSoon(files);
+                }
+            });
+        }
     }
 
     private void flush()

@@ -3,6 +3,7 @@ package io.muster.node.capture;
 import com.sun.management.ThreadMXBean;
 import io.muster.codecs.CaptureWay;
 import io.muster.codecs.NodeKind;
+import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import net.openhft.chronicle.queue.ExcerptTailer;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -395,6 +397,27 @@ class CaptureTest extends CaptureFixture
         assertEquals(0, counters.value("capture_suspended"));
         assertEquals(2, readAll().size());
         assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(dir)));
+    }
+
+    @Test
+    void shouldDeleteTheLastFileOfAnIdleNodeByItsAgeAndCaptureAgain()
+    {
+        nowMs = System.currentTimeMillis();
+        open();
+        captureMessage(1, 10);
+        writer.doWork();
+
+        nowMs += TimeUnit.DAYS.toMillis(31);
+        writer.doWork();
+        Await.until(60, () -> "the deletion", () -> CaptureFileReader.list(dir).isEmpty());
+        captureMessage(2, 10);
+        finish();
+
+        try (CaptureReader reader = new CaptureReader(dir, false))
+        {
+            assertTrue(reader.next());
+            assertEquals(2, reader.captured().peer());
+        }
     }
 
     /** A deletion can take longer than a ring lasts. */
