@@ -103,6 +103,7 @@ public final class DevCommand implements MusterCommand
             Map.of("server.backupInterval", "0s",
             "game.workers", "1", "match.queueDir", "", "admin.port", String.valueOf(ports.adminPort() + 1),
             "mail.url", "print", "services.pretendedStore", "true",
+            EngineHosting.TRUSTED, String.valueOf(!EngineHosting.canIsolate()),
             EngineHosting.PORTS, ports.port(ENGINE_OFFSET) + "-" + ports.port(ENGINE_OFFSET + ENGINE_PORTS - 1)),
             System.out, Muster::inOwnJvm);
         NodeProcess.run(options.arguments(null, settings).toArray(String[]::new), (given) -> new DevServer(

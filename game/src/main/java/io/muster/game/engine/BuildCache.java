@@ -42,6 +42,12 @@ public final class BuildCache
         this.masters = masters;
     }
 
+    /** Returns the folder that has this cache, and other files of the node. */
+    Path spool()
+    {
+        return dir.getParent();
+    }
+
     Path homeOf(final String server)
     {
         return dir.resolve("homes").resolve(server);

@@ -56,7 +56,7 @@ public final class EngineServers implements AutoCloseable
         this.settings = settings;
         this.warnings = warnings;
         link = new EngineLink(nodeId, wake);
-        runner = new ProcessRunner(settings.host(), builds, link, crashes, this::execute);
+        runner = new ProcessRunner(settings, builds, link, crashes, this::execute);
         supervisor =
             new Supervisor(settings.host(), nodeId, new PortRange(settings.ports(), PortRange::claimOnThisMachine),
             runner,

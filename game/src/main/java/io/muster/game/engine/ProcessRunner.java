@@ -46,6 +46,9 @@ final class ProcessRunner implements ServerRunner
     private final Map<EngineServer, ServerRun> runs = new LinkedHashMap<>();
     private final Deque<EngineServer> ended = new ArrayDeque<>();
     private final ExecutorService disk = DaemonThreads.scheduled("engine-builds");
+    private final PortPeers peers = new PortPeers();
+    /** Null if the operator trusts the servers. */
+    private final Isolation isolation;
     private final String host;
     private final BuildCache builds;
     private final EngineLink link;
@@ -73,13 +76,15 @@ final class ProcessRunner implements ServerRunner
 
     /** @param supervisor runs a task on the thread that calls this runner, and then polls. */
     ProcessRunner(
-        final String host,
+        final EngineHosting settings,
         final BuildCache builds,
         final EngineLink link,
         final Consumer<Crash> crashes,
         final Executor supervisor)
     {
-        this.host = host;
+        host = settings.host();
+        isolation = settings.isTrusted() || builds == null ? null : new Isolation(
+            Stream.concat(settings.secrets().stream(), Stream.of(builds.spool())).toList());
         this.builds = builds;
         this.link = link;
         this.crashes = crashes;
@@ -108,16 +113,23 @@ final class ProcessRunner implements ServerRunner
         {
             run.sdk = new SdkPort(vertx(), (route, body) -> CompletableFuture
                 .supplyAsync(() -> routes.answer(route, body, RunClock.INSTANCE.nanoTime()), supervisor)
-                .thenCompose(Function.identity()));
+                .thenCompose(Function.identity()), (port) -> isOwn(run, port));
             final String sdkPort = String.valueOf(run.sdk.number());
             run.process = new ServerProcess(server.name, server.type.file.commandWith(server.ports, run.sdk.number()),
                 folder, Files.createDirectories(builds.homeOf(server.name)), Map.of("AGONES_SDK_GRPC_PORT", sdkPort,
-                "AGONES_SDK_HTTP_PORT", sdkPort, "MUSTER_PORT", String.valueOf(server.ports.get(0))));
+                "AGONES_SDK_HTTP_PORT", sdkPort, "MUSTER_PORT", String.valueOf(server.ports.get(0))), isolation);
         }
         catch (final IOException ex)
         {
             server.fail("could not be started: " + ex.getMessage(), nowNs);
         }
+    }
+
+    /** The command of a trusted server may leave the work to another process, such as that of a container. */
+    private CompletableFuture<Boolean> isOwn(final ServerRun run, final int port)
+    {
+        return isolation == null ? CompletableFuture.completedFuture(true) : CompletableFuture.completedFuture(run)
+            .thenComposeAsync((started) -> peers.isOf(started.process, port, started.sdk.number()), supervisor);
     }
 
     private Vertx vertx()
@@ -244,6 +256,7 @@ final class ProcessRunner implements ServerRunner
     {
         runs.values().stream().filter((run) -> run.process != null).forEach((run) -> run.process.kill());
         disk.shutdownNow();
+        peers.close();
         if (vertx != null)
         {
             vertx.close();

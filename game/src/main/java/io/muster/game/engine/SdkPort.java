@@ -3,9 +3,11 @@ package io.muster.game.engine;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.RefusalCode;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -17,12 +19,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 import static io.muster.node.text.PlainJson.JSON;
@@ -53,6 +57,8 @@ final class SdkPort implements AutoCloseable
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final AtomicInteger connections = new AtomicInteger();
     private final BiFunction<String, JsonNode, CompletableFuture<ObjectNode>> routes;
+    private final IntFunction<CompletableFuture<Boolean>> isOwn;
+    private final Map<HttpConnection, CompletableFuture<Boolean>> verdicts = new WeakHashMap<>();
     private final HttpServer server;
     private CompletableFuture<?> lastPing = CompletableFuture.completedFuture(null);
 
@@ -64,13 +70,19 @@ final class SdkPort implements AutoCloseable
         long revision;
     }
 
-    /** @param routes answers a route such as {@link #HEALTH} with its body. */
-    SdkPort(final Vertx vertx, final BiFunction<String, JsonNode, CompletableFuture<ObjectNode>> routes)
-        throws IOException
+    /**
+     * @param routes answers a route such as {@link #HEALTH} with its body.
+     * @param isOwn  tells by the port of a client whether that is the server.
+     */
+    SdkPort(
+        final Vertx vertx,
+        final BiFunction<String, JsonNode, CompletableFuture<ObjectNode>> routes,
+        final IntFunction<CompletableFuture<Boolean>> isOwn) throws IOException
     {
+        this.isOwn = isOwn;
         this.routes = routes;
         server = vertx.createHttpServer(new HttpServerOptions().setHandle100ContinueAutomatically(true))
-            .requestHandler(this::on).exceptionHandler((ofClient) -> {}).connectionHandler((connection) ->
+            .requestHandler(this::admit).exceptionHandler((ofClient) -> {}).connectionHandler((connection) ->
             {
                 connection.closeHandler((closed) -> connections.decrementAndGet()).exceptionHandler((ofClient) -> {});
                 if (connections.incrementAndGet() > CONNECTIONS_MAX)
@@ -113,14 +125,30 @@ final class SdkPort implements AutoCloseable
         }
     }
 
-    private void on(final HttpServerRequest request)
+    private void admit(final HttpServerRequest request)
     {
         request.exceptionHandler((ofClient) -> {}).response().exceptionHandler((ofClient) -> {});
+        request.pause();
+        Future.fromCompletionStage(
+            verdicts.computeIfAbsent(request.connection(), (it) -> isOwn.apply(it.remoteAddress().port())),
+            Vertx.currentContext()).onComplete((verdict) ->
+            {
+                on(request, verdict.succeeded() && verdict.result());
+                request.resume();
+            });
+    }
+
+    private void on(final HttpServerRequest request, final boolean isOfServer)
+    {
         final boolean isGrpc = String.valueOf(request.getHeader("Content-Type")).startsWith("application/grpc");
         final String route =
             isGrpc ? ROUTES_BY_METHOD.getOrDefault(request.path().replace(SERVICE, ""), request.path()) :
             request.method() + " " + request.path();
-        if (request.method() != HttpMethod.GET && request.headers().contains("Origin"))
+        if (!isOfServer)
+        {
+            refuse(request, isGrpc, new SdkRefusal(RefusalCode.METHOD_FORBIDDEN, "only its server may call this port"));
+        }
+        else if (request.method() != HttpMethod.GET && request.headers().contains("Origin"))
         {
             // A web page in the developer's browser can reach loopback too.
             refuse(request, isGrpc, new SdkRefusal(RefusalCode.METHOD_FORBIDDEN, "a browser may not call the SDK"));

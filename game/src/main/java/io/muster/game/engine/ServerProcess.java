@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -28,7 +27,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 final class ServerProcess
 {
-    private static final String SHELL = "/bin/sh";
+    static final String SHELL = "/bin/sh";
     /** The server waits until its guard runs. A machine without memory kills servers before it kills the node. */
     private static final String LAUNCHER =
         "{ echo 500 > /proc/self/oom_score_adj; } 2> /dev/null; read guarded && exec \"$@\" < /dev/null";
@@ -55,13 +54,17 @@ final class ServerProcess
     /** Null without a shell. */
     private final Process guard;
 
-    /** @param home a folder for this server alone. */
+    /**
+     * @param home      a folder for this server alone.
+     * @param isolation null for a server that the operator trusts.
+     */
     ServerProcess(
         final String name,
         final List<String> command,
         final Path folder,
         final Path home,
-        final Map<String, String> variables) throws IOException
+        final Map<String, String> variables,
+        final Isolation isolation) throws IOException
     {
         final boolean hasShell = Files.isExecutable(Path.of(SHELL));
         final List<String> words = new ArrayList<>(command);
@@ -69,6 +72,7 @@ final class ServerProcess
         {
             words.set(0, folder.resolve(command.get(0)).normalize().toString());
         }
+        words.addAll(0, isolation == null ? List.of() : isolation.prefixOf(command, folder, home));
         words.addAll(0, hasShell ? inOwnGroup(LAUNCHER, "engine-server") : List.of());
         final ProcessBuilder builder = new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(PASSED_ON.asMatchPredicate().negate());
@@ -116,6 +120,13 @@ final class ServerProcess
         return process.pid();
     }
 
+    /** Returns the ids of the descendants, and of those that have stayed in the session after their parent's end. */
+    Stream<Long> children()
+    {
+        return Stream.concat(process.descendants().map(ProcessHandle::pid),
+            allPids().filter((pid) -> sessionOf(pid) == process.pid()).map(Long::valueOf));
+    }
+
     boolean isAlive()
     {
         return process.isAlive();
@@ -161,29 +172,41 @@ final class ServerProcess
     static Map<Long, Long> residentBytes(final Set<Long> pids)
     {
         final Map<Long, Long> bytes = new HashMap<>();
-        for (final String pid : Objects.requireNonNullElse(new File("/proc").list(), new String[0]))
+        allPids().forEach((pid) ->
         {
-            try
+            final long session = sessionOf(pid);
+            if (pids.contains(session))
             {
-                final String stat = pid.matches("\\d+") ? read(pid, "stat") : "";
-                // After the name: state, parent, group, session.
-                final String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", 5);
-                if (fields.length == 5 && pids.contains(Long.valueOf(fields[3])))
-                {
-                    RESIDENT.matcher(read(pid, "status")).results().forEach((found) ->
-                        bytes.merge(Long.valueOf(fields[3]), Long.parseLong(found.group(1)) << 10, Long::sum));
-                }
+                RESIDENT.matcher(read(pid, "status")).results()
+                    .forEach((found) -> bytes.merge(session, Long.parseLong(found.group(1)) << 10, Long::sum));
             }
-            catch (final IOException ended)
-            {
-                // The process has no memory any more.
-            }
-        }
+        });
         return bytes;
     }
 
-    private static String read(final String pid, final String file) throws IOException
+    private static Stream<String> allPids()
     {
-        return Files.readString(Path.of("/proc", pid, file), StandardCharsets.ISO_8859_1);
+        return Stream.ofNullable(new File("/proc").list()).flatMap(Stream::of).filter((it) -> it.matches("\\d+"));
+    }
+
+    private static long sessionOf(final String pid)
+    {
+        final String stat = read(pid, "stat");
+        // After the name: state, parent, group, session.
+        final String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", 5);
+
+        return fields.length == 5 ? Long.parseLong(fields[3]) : -1;
+    }
+
+    private static String read(final String pid, final String file)
+    {
+        try
+        {
+            return Files.readString(Path.of("/proc", pid, file), StandardCharsets.ISO_8859_1);
+        }
+        catch (final IOException ended)
+        {
+            return "";
+        }
     }
 }

@@ -110,7 +110,7 @@ public final class GameNode implements Node
         link = new LinkSettings(settings, node);
         captureSettings = new CaptureSettings(settings);
         game = new GameSettings(settings);
-        engineSettings = EngineHosting.of(settings);
+        engineSettings = EngineHosting.of(settings, node);
         ScratchDirectory.keepIn(game.spoolDir(node.nodeId).resolve("tmp"));
         gameTypes = GameTypeRegistry.withJars(game.types, game.jars);
         settings.require(game.savesGames || game.durableTypes.equals(Set.of("")), "game.durable needs game.savedGames");

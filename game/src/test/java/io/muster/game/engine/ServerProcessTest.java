@@ -62,7 +62,7 @@ class ServerProcessTest
 
     private ServerProcess start(final String script) throws IOException
     {
-        return new ServerProcess("test", List.of("sh", "-c", script), folder, folder, Map.of("OWN", "1"));
+        return new ServerProcess("test", List.of("sh", "-c", script), folder, folder, Map.of("OWN", "1"), null);
     }
 
     private static void await(final BooleanSupplier condition)
