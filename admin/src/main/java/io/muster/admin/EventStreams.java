@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.Caller;
 import io.muster.admin.access.RetryLaterException;
 import io.muster.admin.access.StreamLimit;
+import io.muster.admin.access.ViewedOperations;
 import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.node.error.CodedException;
 import io.muster.operations.find.Records;
@@ -159,7 +160,7 @@ final class EventStreams
             final Records records = new Records(monitor.replicas());
             state.set("nodes", array(records.all("nodes", "")));
             final List<ObjectNode> operations = records.find("operations", "", "newest", OPERATIONS);
-            operations.forEach((row) -> row.remove(List.of("by", "reason", "parameters", "cancelledBy", "key")));
+            operations.forEach(ViewedOperations::hide);
             state.set("operations", array(operations));
         }
         catch (final CodedException ignore)

@@ -3,6 +3,7 @@ package io.muster.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.Caller;
+import io.muster.admin.access.ViewedOperations;
 import io.muster.codecs.OperationKind;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -291,8 +292,7 @@ final class OperationCalls
     ApiReply show(final ApiRequest request, final List<String> hidden)
     {
         final ObjectNode row = operations.find(idOf(request)).row();
-        hidden.forEach((column) -> row.remove(RecordReads.jsonName(column)));
-        return ApiReply.of(row);
+        return ApiReply.of(hidden.isEmpty() ? row : ViewedOperations.hide(row));
     }
 
     ApiReply cancel(final ApiRequest request)

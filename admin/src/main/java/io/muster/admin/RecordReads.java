@@ -2,6 +2,7 @@ package io.muster.admin;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.admin.access.ViewedOperations;
 import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.find.Continuation;
@@ -57,6 +58,10 @@ final class RecordReads
             page.put("explanation", found.explanation());
         }
         found.rows().forEach((row) -> hidden.forEach((column) -> row.remove(jsonName(column))));
+        if (table.equals("operations") && !hidden.isEmpty())
+        {
+            found.rows().forEach(ViewedOperations::hide);
+        }
         page.putArray("items").addAll(found.rows());
         return ApiReply.of(found.hasMore() ? page.put("next", Continuation.textOf(found.last())) : page);
     }
@@ -67,7 +72,7 @@ final class RecordReads
     }
 
     /** Converts {@code cancelled-by} to {@code cancelledBy}. */
-    static String jsonName(final String column)
+    private static String jsonName(final String column)
     {
         return SECOND_WORD.matcher(column).replaceAll((match) -> match.group(1).toUpperCase(Locale.ROOT));
     }

@@ -1243,7 +1243,7 @@ paths:
         The call is applied once for each account and Idempotency-Key, and a repetition gets the first reply. The reply
         has `outcome`: applied with `result`, or refused with `code`. After a problem, repeat the request with its key.
       x-role: operator|backend
-      x-world-call: {name: CALL, page: /services/call}
+      x-world-call: {name: CALL, page: /services/call, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1270,7 +1270,7 @@ paths:
       operationId: callClusterService
       summary: Calls a method of a service without an account, as callService does.
       x-role: operator|backend
-      x-world-call: {name: CLUSTER_CALL, page: /services/call}
+      x-world-call: {name: CLUSTER_CALL, page: /services/call, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/key"}
       requestBody:
@@ -1530,7 +1530,7 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                keepCredentials: {type: boolean, description: "True to leave devices, Steam and issuers linked."}
+                keepCredentials: {type: boolean, description: "True to leave all credentials linked."}
                 reason: {$ref: "#/components/schemas/Reason"}
             examples:
               reason: {value: {reason: ticket 815}}

@@ -3,6 +3,7 @@ package io.muster.admin.monitor;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.admin.access.ViewedOperations;
 import io.muster.node.error.CodedException;
 import io.muster.operations.find.Records;
 import io.muster.operations.find.Replicas;
@@ -32,7 +33,6 @@ final class ClusterReader implements AutoCloseable
     private static final int THREADS = 16;
     private static final int OPERATIONS = 20;
     private static final int CRASHES = 10;
-    private static final List<String> HIDDEN_FROM_VIEWER = List.of("by", "reason", "parameters", "cancelledBy", "key");
 
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     private final LoneInstances loneInstances = new LoneInstances();
@@ -94,7 +94,7 @@ final class ClusterReader implements AutoCloseable
             final Map<Long, ObjectNode> byId = new TreeMap<>(Comparator.reverseOrder());
             Stream.of("state=running", "state=paused", "")
                 .flatMap((where) -> records.find("operations", where, "newest", OPERATIONS).stream())
-                .forEach((row) -> byId.put(row.path("id").asLong(), row.remove(HIDDEN_FROM_VIEWER)));
+                .forEach((row) -> byId.put(row.path("id").asLong(), ViewedOperations.hide(row)));
             operations = List.copyOf(byId.values());
             rows = records.all("nodes", "");
             counts.onReading(operations, (id) -> records.byId("operations", id));

@@ -55,6 +55,7 @@ class ReleaseRefusalTest
         {
             cluster.players.await(() -> operator.run("services").contains("closet.wear"));
             operator.run("call closet.wear");
+            cluster.players.await(() -> operator.run("audit").contains("call closet.wear"));
             project.write("steps.json", "{\"size\": 5}");
             operator.run("config put closet/counter/steps.json");
             project.write(FILE, SOURCE.replace("PLAIN, GOLD", "PLAIN").replace("String motto", "int motto")

@@ -31,8 +31,9 @@ public final class OperationDirectory
     /** Maximum number of records. A new operation replaces an old grant, or the oldest operation that has ended. */
     public static final int OPERATIONS_MAX = 10_000;
 
-    /** The first four bytes of the parameters of a grant. */
+    /** The first four bytes of the parameters of a grant, and of a call. */
     private static final int GRANT = 'g' | 'r' << 8 | 'a' << 16 | 'n' << 24;
+    private static final int CALL = 'c' | 'a' << 8 | 'l' << 16 | 'l' << 24;
     /** The longest is the name of a RefusalCode. */
     private static final int COMPUTED_TEXT_MAX = 32;
 
@@ -274,12 +275,13 @@ public final class OperationDirectory
         return operation;
     }
 
-    /** A studio's backend may grant hundreds of times a second, which must leave half of the audit to the rest. */
+    /** A studio's backend may grant or call hundreds of times a second. Half of the audit is for the rest. */
     private int oldGrantOrOldest()
     {
         final int middle = table.find(table.nextId() - OPERATIONS_MAX / 2);
         if (middle != Slab.NONE && !isActive(middle) && kindOf(middle) == OperationKind.CHANGE_ACCOUNT &&
-            slab.getInt(middle, PARAMETERS.offset()) == GRANT)
+            (slab.getInt(middle, PARAMETERS.offset()) == GRANT ||
+            slab.getInt(middle, PARAMETERS.offset()) == CALL && level.has(Capability.ONE_BEHAVIOUR)))
         {
             return middle;
         }

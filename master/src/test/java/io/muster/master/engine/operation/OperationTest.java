@@ -11,6 +11,8 @@ import io.muster.master.engine.findrecords.FindRecordsBuilder;
 import io.muster.master.engine.findrecords.QueryResult;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
@@ -137,9 +139,11 @@ class OperationTest
         assertEquals("3 ", operations().get(0).substring(0, 2));
     }
 
-    @Test
-    void shouldKeepOtherOperationsInAFloodOfGrants()
+    @ParameterizedTest
+    @ValueSource(strings = { "grant coins=5", "call shop.buy" })
+    void shouldKeepOtherOperationsInAFloodOfGrantsOrCalls(final String parameters)
     {
+        log = TestLog.atLevel(Capability.ONE_BEHAVIOUR.level());
         begin(1, OperationKind.PROMOTE, 2, 1);
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[192]);
         for (int key = 2; key <= 3 * OperationDirectory.OPERATIONS_MAX; key++)
@@ -147,7 +151,7 @@ class OperationTest
             final BeginOperationEncoder grant = new BeginOperationEncoder()
                 .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).operationKey(key).target(7).timeoutMs(1)
                 .kind(OperationKind.CHANGE_ACCOUNT).targetKind(TargetKind.ACCOUNT).leaseMs(1_000).executor(1)
-                .requestedBy("shop").reason("").parameters("grant coins=5");
+                .requestedBy("shop").reason("").parameters(parameters);
             log.apply(buffer, MessageHeaderEncoder.ENCODED_LENGTH + grant.encodedLength());
             log.advanceByOneTick(1);
         }

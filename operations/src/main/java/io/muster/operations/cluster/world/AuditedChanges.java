@@ -62,6 +62,11 @@ public final class AuditedChanges
     ObjectNode run(
         final WorldCall call, final ObjectNode arguments, final Requester requester, final Supplier<ObjectNode> change)
     {
+        if (call == WorldCall.CALL || call == WorldCall.CLUSTER_CALL)
+        {
+            return recordAttempt(requestOf(call, arguments, requester), change);
+        }
+
         final long key = requester.keyHash();
         // A backend may repeat a request before its reply, and would take a refusal for the result.
         if (!Await.within(SAME_KEY_MS, () -> keysInUse.add(key)))
@@ -104,11 +109,25 @@ public final class AuditedChanges
         }
     }
 
+    /** Records each attempt of a call, since the store alone knows whether its key is still free. */
+    private ObjectNode recordAttempt(final OperationRequest request, final Supplier<ObjectNode> call)
+    {
+        final ObjectNode result = JsonNodeFactory.instance.objectNode();
+        final Supplier<String> once = () -> outcomeOf(result, result.isEmpty() ? call : () -> result) +
+            (result.path("isRepeat").asBoolean() ? " earlier" : "");
+        if (operations.runBriefly(request, once).isEmpty())
+        {
+            operations.run(request.withKey(request.key() + 1), (operation, progress) -> once.get());
+        }
+        return result;
+    }
+
     private static OperationRequest requestOf(
         final WorldCall call, final ObjectNode arguments, final Requester requester)
     {
         final OperationKind kind = call.auditOrNull();
         final StringBuilder summary = new StringBuilder(call.word());
+        arguments.optional("method").ifPresent((method) -> summary.append(' ').append(method.asText()));
         arguments.optional("board").ifPresent((board) -> summary.append(' ').append(board.asText()));
         arguments.optional("collection").ifPresent((collection) -> summary.append(' ').append(collection.asText()));
         arguments.optional("work").ifPresent((work) -> summary.append(' ').append(work.asText()));
@@ -138,8 +157,9 @@ public final class AuditedChanges
         }
         return switch (kind)
         {
-            case CHANGE_LEADERBOARD, CHANGE_SETTING, MODERATE -> new OperationTarget(TargetKind.CLUSTER, 0);
-            default -> new OperationTarget(TargetKind.ACCOUNT, arguments.path("id").asLong());
+            case CHANGE_LEADERBOARD, CHANGE_SETTING, MODERATE -> OperationTarget.CLUSTER;
+            default -> arguments.has("id") ?
+                new OperationTarget(TargetKind.ACCOUNT, arguments.path("id").asLong()) : OperationTarget.CLUSTER;
         };
     }
 

@@ -15,8 +15,8 @@ public enum WorldCall
     REMOVE_DOCUMENT(
         "POST /v1/accounts/{id}/remove-document", "/accounts/remove_document", OperationKind.CHANGE_ACCOUNT),
     PUT_DOCUMENT("POST /v1/accounts/{id}/put-document", "/accounts/put_document", OperationKind.CHANGE_ACCOUNT),
-    CALL("POST /v1/accounts/{id}/call", "/services/call", null),
-    CLUSTER_CALL("POST /v1/services/call", "/services/call", null),
+    CALL("POST /v1/accounts/{id}/call", "/services/call", OperationKind.CHANGE_ACCOUNT),
+    CLUSTER_CALL("POST /v1/services/call", "/services/call", OperationKind.CHANGE_ACCOUNT),
     SERVICES("GET /v1/services", "/services/list", null),
     SHARED_OWNER("GET /v1/services/owner", "/services/owner", null),
     FAILED_WORK("GET /v1/services/failed-work", "/services/failed_work", null),
@@ -104,6 +104,6 @@ public enum WorldCall
     /** Returns the name in the audit, such as {@code grant}. */
     String word()
     {
-        return name().toLowerCase(Locale.ROOT);
+        return (this == CLUSTER_CALL ? CALL : this).name().toLowerCase(Locale.ROOT);
     }
 }
