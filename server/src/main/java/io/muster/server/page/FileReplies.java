@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpVersion;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ final class FileReplies
      * Begins a reply.
      *
      * @param name the path of the file in its page.
-     * @return fails if the file cannot be read. Then nothing was sent.
+     * @return fails if the file cannot be read, or has passwords. Then nothing was sent.
      */
     CompletableFuture<Void> send(
         final PageRequest request,
@@ -82,6 +83,10 @@ final class FileReplies
         EncodedFiles.formOf(request, page, name).ifPresent((form) -> headers
             .set(HttpHeaderNames.CONTENT_TYPE, form.type()).set(HttpHeaderNames.CONTENT_ENCODING, form.encoding()));
         final int ofRules = applyRules(request, page, name, headers);
+        if (headers.contains(HeaderRules.PASSWORDS))
+        {
+            return CompletableFuture.failedFuture(new AccessDeniedException(name));
+        }
         if (!PageRequest.directoryOf(request.path()).equals(PageRequest.directoryOf(name)))
         {
             DeepLinks.allowReferrer(headers);

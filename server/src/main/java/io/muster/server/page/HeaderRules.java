@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
 final class HeaderRules
 {
     static final String FILE = "_headers";
+    /** Netlify asks for these passwords. Muster does not, so it must not serve the paths. */
+    static final String PASSWORDS = "basic-auth";
 
     private static final int RULES_MAX = 1_000;
     /** The time of a match grows with the length of the path, to the power of this number. */
@@ -28,9 +30,9 @@ final class HeaderRules
     private static final Pattern HEADER = Pattern.compile("([\\w-]+)\\s*:\\s*([\\t -~]*)|!\\s*([\\w-]+)");
     private static final Pattern WILDCARD = Pattern.compile("\\*+|:[A-Za-z]\\w*");
 
-    /** The server frames its replies itself. Netlify's {@code Basic-Auth} has passwords, which must not be sent. */
+    /** The server frames its replies itself. */
     private static final Pattern REFUSED = Pattern.compile(
-        "content-length|content-range|transfer-encoding|connection|keep-alive|upgrade|trailer|etag|date|basic-auth");
+        "content-length|content-range|transfer-encoding|connection|keep-alive|upgrade|trailer|etag|date");
     /** Browsers ignore these headers if they have several values. */
     private static final Pattern SINGLE = Pattern.compile(
         "content-(type|encoding|disposition)|cross-origin-.*|access-control-allow-origin|x-frame-options");

@@ -17,11 +17,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the files that the engine servers of a project need on a game node. */
 record EngineBuilds(ProjectFiles project)
 {
+    /** The files and folders in which common tools keep secrets, and the data of {@code muster dev}. */
+    private static final Pattern SECRET = Pattern.compile("(?i)(.*/)?(\\.env(rc|\\.[^/]*)?|\\.(npm|net|pypi)rc|" +
+        "\\.git-credentials|export_credentials\\.cfg|id_(rsa|ecdsa|ed25519)|\\.(ssh|aws|gnupg|kube|docker|muster)/.*)");
+
     /**
      * Returns the files by their paths in the project. Hidden files count, since an engine keeps its imported assets
      * in a folder such as {@code .godot}.
@@ -42,7 +47,14 @@ record EngineBuilds(ProjectFiles project)
             }
             for (final Path file : found)
             {
-                files.put(pathOf(file), project.requireInside(file, folder));
+                if (SECRET.matcher(pathOf(file)).matches())
+                {
+                    project.skip(pathOf(file), "such a file has secrets, and a version is copied into backups");
+                }
+                else
+                {
+                    files.put(pathOf(file), project.requireInside(file, folder));
+                }
             }
         }
         return files;

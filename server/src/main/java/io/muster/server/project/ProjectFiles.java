@@ -85,9 +85,12 @@ record ProjectFiles(Path root, Consumer<String> warnings)
         {
             requireInside(file, PAGE);
         }
-        if (files.containsKey(HEADERS))
+        if (files.containsKey(HEADERS) &&
+            TextFile.read(files.get(HEADERS), TextFile.SMALL_BYTES_MAX, ErrorCode.VERSION_INVALID).lines()
+            .anyMatch((line) -> TextFile.strip(line).matches("(?i)basic-auth\\s*:.*")))
         {
-            TextFile.read(files.get(HEADERS), TextFile.SMALL_BYTES_MAX, ErrorCode.VERSION_INVALID);
+            throw ErrorCode.VERSION_INVALID.exception(PAGE + "/" + HEADERS +
+                " has Basic-Auth, but Muster asks for no password; remove the line, or the files that it protects");
         }
         return files;
     }

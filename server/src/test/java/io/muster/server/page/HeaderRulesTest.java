@@ -55,7 +55,7 @@ class HeaderRulesTest
         final String rules = """
             /*
               Content-Length: 1
-              Basic-Auth: ada:secret
+              ETag: 1
               no colon
               A: kept
             *.wasm

@@ -29,7 +29,10 @@ class EngineBuildsTest
         write("engine-servers/duel.json", "\ufeff{\"command\": [\"./run\"],\r\n\"seats\": 2, \"folder\": \"build\"}");
         write("build/run", "program");
         write("build/.godot/cache", "imported");
-        write("build/.git/config", "secret");
+        for (final String secret : List.of(".git/config", ".env", "app/.env.local", ".godot/export_credentials.cfg"))
+        {
+            write("build/" + secret, "secret");
+        }
     }
 
     @Test
@@ -64,6 +67,15 @@ class EngineBuildsTest
 
             assertEquals(ErrorCode.VERSION_INVALID, assertThrows(CodedException.class, this::build).error());
         }
+    }
+
+    @Test
+    void shouldRefuseAPageThatExpectsAPassword() throws IOException
+    {
+        write("web/public/_headers", "\ufeff/beta/*\r\n  basic-AUTH: ada:secret\r\n");
+
+        assertEquals(ErrorCode.VERSION_INVALID,
+            assertThrows(CodedException.class, new ProjectFiles(root, (warning) -> {})::page).error());
     }
 
     private Project project()
