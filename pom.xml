@@ -104,6 +104,8 @@
         <brotli.version>0.1.2</brotli.version>
         <!-- Checks JWTs, and fetches, caches and rotates the keys of their issuers. -->
         <nimbus.version>10.11.2</nimbus.version>
+        <!-- Encrypts backups in the format age, which the program of that name also reads. -->
+        <jagged.version>1.0.0</jagged.version>
         <!-- Mail to players: the reference implementation of Jakarta Mail, and for tests a server of SMTP. -->
         <angus-mail.version>2.0.5</angus-mail.version>
         <greenmail.version>2.1.19</greenmail.version>
@@ -492,6 +494,11 @@
                 <version>${spotbugs-annotations.version}</version>
             </dependency>
             <dependency>
+                <groupId>com.exceptionfactory.jagged</groupId>
+                <artifactId>jagged-x25519</artifactId>
+                <version>${jagged.version}</version>
+            </dependency>
+            <dependency>
                 <groupId>com.nimbusds</groupId>
                 <artifactId>nimbus-jose-jwt</artifactId>
                 <version>${nimbus.version}</version>
@@ -628,7 +635,8 @@
                     <version>${maven.surefire.version}</version>
                     <configuration>
                         <forkCount>${test.processes}</forkCount>
-                        <argLine>${jvm.options} ${test.jvm.options}</argLine>
+                        <!-- Huge pages save processor time. Only Linux knows the flag, and it may have none. -->
+                        <argLine>${jvm.options} ${test.jvm.options} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</argLine>
                         <!-- The same on every machine. -->
                         <runOrder>reversealphabetical</runOrder>
                         <trimStackTrace>false</trimStackTrace>

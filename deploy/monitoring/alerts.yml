@@ -164,6 +164,12 @@ groups:
         annotations:
           summary: A backup of a server has not reached its remote store
           runbook: docs/operating/monitoring.md#musteruploadfailed
+      - alert: MusterUploadPlain
+        expr: muster_alert{alert="MusterUploadPlain"} == 1
+        labels: {severity: ticket}
+        annotations:
+          summary: A server uploads its backups without encryption
+          runbook: docs/operating/monitoring.md#musteruploadplain
       - alert: MusterControlSlow
         expr: >-
           histogram_quantile(0.99, sum by (cluster, le) (rate(muster_control_seconds_bucket[5m]))) > 0.1

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -67,7 +68,8 @@ final class BackupSchedule implements AutoCloseable
         final Path dir,
         final BudgetSettings limits,
         final NodeAlerts alerts,
-        final UnaryOperator<List<String>> launcher)
+        final UnaryOperator<List<String>> launcher,
+        final BooleanSupplier usesDatabaseServer)
     {
         intervalMs = TimeUnit.NANOSECONDS.toMillis(settings.durationNs(
             "server.backupInterval", "6h", "0s", "720h", "time between two backups into admin.backupDir; 0s: none"));
@@ -76,7 +78,7 @@ final class BackupSchedule implements AutoCloseable
         this.limits = limits;
         this.alerts = alerts;
         this.launcher = launcher;
-        form = new BackupForm(settings, alerts);
+        form = new BackupForm(settings, alerts, usesDatabaseServer);
         kept = new KeptBackups(dir, System.out::println);
         budget = new DiskBudget(limits, kept, this::neededBytes, alerts);
     }

@@ -121,7 +121,7 @@ public final class Server implements Node
         new GameNode(settings.ofGameWithoutJars()).close();
         admin = new AdminNode(adminSettings, options.auditOut(), alerts);
         backups = new BackupSchedule(settings.ofServer(), plan, Path.of(admin.backupDir()), budgetSettings(), alerts,
-            options.launcher());
+            options.launcher(), world::usesDatabaseServer);
         master.versionRoom().useBudget(backups.budget::makeRoomForUpload);
         admin.limitUploads(master.versionRoom()::forScratch);
         notifications = new AlertSender(new AlertSettings(settings.ofServer(), () -> settings.of(ProcessKind.WORLD)),

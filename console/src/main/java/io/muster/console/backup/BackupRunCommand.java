@@ -31,7 +31,7 @@ import java.util.concurrent.Callable;
             " that of all masters. If anything fails, nothing is left of it, and earlier backups are unchanged.",
         "",
         "The SQLite databases of the store and the accounts are copied as they were at one moment, and checked." +
-            " A database server needs a backup of its own."
+            " The backup fails without them. A database server needs a backup of its own, and --without-store."
     },
     exitCodeList = {
         "0:the backup is complete, and its replay has the same state as the masters",
@@ -57,6 +57,9 @@ final class BackupRunCommand implements Callable<Integer>
         description = "directory of the SQLite databases (default without --config: store in the data directory)")
     private Path storeDir;
 
+    @Option(names = "--without-store", description = "succeed without the databases that you back up yourself")
+    private boolean isWithoutStore;
+
     @Option(names = "--ratings", paramLabel = "FILE",
         description = "match.ratingFile of a match node (default without --config: those in the data directory)")
     private Path ratingFile;
@@ -78,7 +81,8 @@ final class BackupRunCommand implements Callable<Integer>
         cluster.run(OperationKind.BACKUP, (phase) ->
         {
             final Path backup = new BackupRun(settingsFile, backups.folder(), store, ratings,
-                spec.root().version()[0], phase.andThen(this::printPhase)).compressed(isCompressed).run();
+                spec.root().version()[0], phase.andThen(this::printPhase)).compressed(isCompressed)
+                .needingDatabases(!isWithoutStore).run();
             print(out, backup);
             return "backup " + backup.getFileName();
         });

@@ -24,7 +24,7 @@ import java.util.concurrent.Callable;
     },
     footer = {
         "  ./muster backup upload /mnt/backups --to s3://my-bucket/play --keep 30 \\",
-        "      --s3-endpoint https://s3.example.com --s3-credentials s3.keys"
+        "      --s3-endpoint https://s3.example.com --s3-credentials s3.keys --s3-recipient age1..."
     })
 final class BackupUploadCommand implements Callable<Integer>
 {
@@ -48,6 +48,7 @@ final class BackupUploadCommand implements Callable<Integer>
     {
         final Path named = dir.toAbsolutePath().normalize();
         final Path backup = Files.exists(named.resolve("backup.json")) ? named : new BackupFolder(named).newest();
+        s3.warnOfPlainUpload();
         return s3.withBackups(url, (backups) -> new BackupFolder(backup.getParent()).locked(() ->
         {
             backups.upload(backup, keep == null ? Integer.MAX_VALUE : keep);

@@ -5,6 +5,7 @@ import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.platform.FileModes;
+import io.muster.replay.backup.BackupKeys;
 import io.muster.replay.backup.RemoteBackups;
 import io.muster.replay.backup.S3Location;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,13 +42,29 @@ final class S3Options
         description = "a file with the keys, or environment (default), profile, web_identity, container or instance")
     private String credentials = S3Location.ENVIRONMENT;
 
+    @Option(names = "--s3-recipient", paramLabel = "KEY",
+        description = "public key of age, for which an upload is encrypted")
+    private String recipient = "";
+
+    @Option(names = "--s3-identity", paramLabel = "FILE", description = "private keys of age, for encrypted backups")
+    private Path identityFile;
+
+    /** Warns unless an upload is encrypted. */
+    void warnOfPlainUpload()
+    {
+        if (recipient.isEmpty())
+        {
+            spec.commandLine().getErr().println("warning: the backup is not encrypted; add --s3-recipient");
+        }
+    }
+
     /** True if an argument is a URL of S3. Otherwise warns of these options. */
     boolean isBucket(final Path argument)
     {
         if (!S3Location.isNamedBy(argument))
         {
-            ArgumentChecks.warnOfIgnored(
-                spec.commandLine(), "without an s3:// URL", "--s3-endpoint", "--s3-region", "--s3-credentials");
+            ArgumentChecks.warnOfIgnored(spec.commandLine(), "without an s3:// URL",
+                "--s3-endpoint", "--s3-region", "--s3-credentials", "--s3-recipient", "--s3-identity");
         }
         return S3Location.isNamedBy(argument);
     }
@@ -98,6 +115,7 @@ final class S3Options
     {
         try
         {
+            BackupKeys.check(recipient);
             return S3Location.of(url.toString(), endpoint, region, credentials);
         }
         catch (final IllegalArgumentException ex)
@@ -108,7 +126,8 @@ final class S3Options
 
     private <T> T run(final S3Location location, final PrintWriter out, final BucketWork<T> work)
     {
-        try (RemoteBackups backups = RemoteBackups.at(location, out::println, spec.commandLine().getErr()::println))
+        try (RemoteBackups backups = RemoteBackups.at(
+            location, new BackupKeys(recipient, identityFile), out::println, spec.commandLine().getErr()::println))
         {
             return work.run(backups);
         }

@@ -260,16 +260,17 @@ class BackupTest
     }
 
     @Test
-    void shouldWarnOfAMissingDatabaseAndRefuseThoseOfAnotherCluster() throws IOException
+    void shouldRefuseAMissingDatabaseAndThoseOfAnotherCluster() throws IOException
     {
         final List<String> lines = new ArrayList<>();
         final BackupRun run = new BackupRun(folder.resolve("master.conf"), new BackupFolder(dir), StoreFiles.in(folder),
             RatingFiles.NONE, "test", lines::add);
 
         run.copyStore(dir.resolve("whole"), List.of(7L));
-        assertFalse(lines.toString().contains("warning"), lines::toString);
-        run.copyStore(dir.resolve("part"), List.of(7L, 8L));
-        assertTrue(lines.toString().contains("warning"), lines::toString);
+        assertEquals(ErrorCode.STORE_NOT_COPIED,
+            assertThrows(CodedException.class, () -> run.copyStore(dir.resolve("lack"), List.of(7L, 8L))).error());
+        run.needingDatabases(false).copyStore(dir.resolve("part"), List.of(7L, 8L));
+        assertTrue(lines.toString().contains("a backup of their own"), lines::toString);
         assertEquals(ErrorCode.STORE_NOT_COPIED,
             assertThrows(CodedException.class, () -> run.copyStore(dir.resolve("other"), List.of(8L, 9L))).error());
     }

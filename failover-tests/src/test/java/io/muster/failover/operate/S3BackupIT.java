@@ -1,5 +1,6 @@
 package io.muster.failover.operate;
 
+import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
@@ -16,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -42,7 +44,7 @@ class S3BackupIT
     private Path folder;
 
     @Test
-    void shouldRepeatACutUploadAndRestoreOnAMachineThatHasNothing() throws IOException, SQLException
+    void shouldRepeatACutUploadAndRestoreOnAMachineThatHasNothing() throws Exception
     {
         SeaweedStore.assumeInstalled();
         try (PortBlock ports = PortBlock.claim();
@@ -51,7 +53,10 @@ class S3BackupIT
             OperatedServer server = new OperatedServer(folder))
         {
             final Operator operator = server.operator;
-            final String s3 = " --s3-endpoint " + relay.url() + " --s3-credentials s3.keys";
+            final KeyPair keys = new X25519KeyPairGenerator().generateKeyPair();
+            DurableFiles.writeSecret(folder.resolve("backup.key"), keys.getPrivate() + "\n");
+            final String s3 = " --s3-endpoint " + relay.url() + " --s3-credentials s3.keys --s3-recipient " +
+                keys.getPublic() + " --s3-identity backup.key";
             final HeroAccount hero = new HeroAccount(operator);
             writeKeys(SeaweedStore.SECRET);
             addALargeDatabase(operator.data());
@@ -59,7 +64,7 @@ class S3BackupIT
             store.awaitReady();
             server.start("--first-port " + ports.port(0) + " --set server.backupInterval=15s" +
                 " --set server.backupsKept=1 --set server.s3.url=" + URL + " --set server.s3.endpoint=" + relay.url() +
-                " --set server.s3.credentials=s3.keys").awaitReady();
+                " --set server.s3.credentials=s3.keys --set server.s3.recipient=" + keys.getPublic()).awaitReady();
             hero.earnACoin();
 
             Await.until(Operator.COMMAND_S, server::log, () -> server.log().contains("M1240"));
@@ -98,10 +103,10 @@ class S3BackupIT
 
     private static void expectOneBackup(final SeaweedStore store)
     {
-        final List<String> keys = store.keys();
+        final List<String> keys = store.keysOfAllVersions();
         assertEquals(List.of(), store.openUploads());
         assertTrue(keys.contains(SeaweedStore.FOREIGN), keys::toString);
-        assertTrue(keys.stream().anyMatch((key) -> key.endsWith("Z/store/large.db.gz")), keys::toString);
+        assertTrue(keys.stream().anyMatch((key) -> key.endsWith("Z/store/large.db.gz.age")), keys::toString);
         assertEquals(1, keys.stream().filter((key) -> key.startsWith("play/2") && !key.endsWith("/"))
             .map((key) -> key.split("/")[1]).distinct().count(), keys::toString);
     }

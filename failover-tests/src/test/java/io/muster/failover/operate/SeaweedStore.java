@@ -12,8 +12,9 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
-import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
 import java.io.IOException;
 import java.net.URI;
@@ -22,7 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A process of SeaweedFS on loopback and without telemetry, with one bucket that has a foreign object. */
+/** A process of SeaweedFS on loopback and without telemetry, with one versioned bucket with a foreign object. */
 final class SeaweedStore implements AutoCloseable
 {
     static final String BUCKET = "games";
@@ -69,6 +70,8 @@ final class SeaweedStore implements AutoCloseable
     void awaitReady()
     {
         awaitSuccess(() -> client.createBucket((it) -> it.bucket(BUCKET)));
+        awaitSuccess(() -> client.putBucketVersioning((it) ->
+            it.bucket(BUCKET).versioningConfiguration((versions) -> versions.status(BucketVersioningStatus.ENABLED))));
         awaitSuccess(() -> client.putObject((it) -> it.bucket(BUCKET).key(FOREIGN), RequestBody.fromString("mine")));
     }
 
@@ -94,9 +97,10 @@ final class SeaweedStore implements AutoCloseable
         return ports.port(0);
     }
 
-    List<String> keys()
+    List<String> keysOfAllVersions()
     {
-        return client.listObjectsV2((it) -> it.bucket(BUCKET)).contents().stream().map(S3Object::key).toList();
+        return client.listObjectVersions((it) -> it.bucket(BUCKET)).versions().stream().map(ObjectVersion::key)
+            .toList();
     }
 
     /** Returns the keys of the uploads that have parts and no end. */

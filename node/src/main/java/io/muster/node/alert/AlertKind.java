@@ -21,6 +21,8 @@ public enum AlertKind
         "Enlarge the disk, move admin.backupDir, or lower server.backupsKept."),
     UPLOAD_FAILED("MusterUploadFailed", false, "A backup was not uploaded",
         "Check the address, the credentials and the space of the remote store."),
+    UPLOAD_PLAIN("MusterUploadPlain", false, "Backups are uploaded without encryption",
+        "Make a key with age-keygen, keep it elsewhere, and set server.s3.recipient."),
     CERTIFICATE("MusterCertificate", false, "A certificate is near its end or not valid",
         "Renew it; the process needs no restart."),
     RENEWAL_FAILED("MusterRenewalFailed", false, "The server could not obtain a certificate",

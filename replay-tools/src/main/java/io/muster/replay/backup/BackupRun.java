@@ -45,6 +45,7 @@ public final class BackupRun
     private final Consumer<String> progress;
 
     private boolean isCompressed;
+    private boolean needsDatabases = true;
 
     /** @param store null for a backup of the masters only. */
     public BackupRun(
@@ -71,6 +72,13 @@ public final class BackupRun
         return this;
     }
 
+    /** By default a backup fails unless it has all databases of the cluster. */
+    public BackupRun needingDatabases(final boolean areNeeded)
+    {
+        needsDatabases = areNeeded;
+        return this;
+    }
+
     /**
      * Makes a backup of the masters.
      *
@@ -80,7 +88,8 @@ public final class BackupRun
      */
     public static Path run(final Path settingsFile, final Path dir)
     {
-        return new BackupRun(settingsFile, new BackupFolder(dir), null, RatingFiles.NONE, "test", (line) -> {}).run();
+        return new BackupRun(settingsFile, new BackupFolder(dir), null, RatingFiles.NONE, "test", (line) -> {})
+            .needingDatabases(false).run();
     }
 
     /**
@@ -252,8 +261,11 @@ public final class BackupRun
         }
         if (!copied.containsAll(clusterIds))
         {
-            progress.accept("warning: the backup lacks the store or the accounts. PostgreSQL and Couchbase need a " +
-                "backup of their own, and --store names the directory of SQLite; see docs/operating/backup.md");
+            if (needsDatabases)
+            {
+                throw ErrorCode.STORE_NOT_COPIED.exception("the backup would lack the store or the accounts");
+            }
+            progress.accept("the store or the accounts need a backup of their own");
         }
     }
 

@@ -1,8 +1,9 @@
 package io.muster.replay.backup;
 
+import io.muster.node.disk.DurableFiles.FileContent;
+
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -29,13 +30,22 @@ interface ObjectStore extends AutoCloseable
     /** Returns the content of an object that has a known size. */
     InputStream read(String key, long bytes);
 
-    /** Stores a file. The object appears whole or not at all, but a failure may leave parts. */
-    void put(String key, Path file) throws IOException;
+    /**
+     * Stores an object, which appears whole or not at all. A failure may leave parts.
+     *
+     * @param bytes about its size.
+     */
+    void put(String key, long bytes, FileContent content) throws IOException;
 
     /** Deletes the parts that failed uploads to a key have left. */
     void deleteParts(String key);
 
     void delete(String key);
+
+    /** Removes for good some of the objects that a bucket with versions only hides after their deletion. */
+    default void purge(final Predicate<String> isWanted)
+    {
+    }
 
     @Override
     void close();

@@ -9,14 +9,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A backup in a bucket, whole or not.
  *
- * @param manifest null if the description is damaged, or is that of another program.
- * @param objects  the listing in which the backup was found.
+ * @param manifest  null if the description is damaged, or is that of another program.
+ * @param recipient the public key for which the files are encrypted; empty if they are plain.
+ * @param objects   the listing in which the backup was found.
  */
-record RemoteBackup(String name, BackupManifest manifest, Map<String, StoredObject> objects)
+record RemoteBackup(String name, BackupManifest manifest, String recipient, Map<String, StoredObject> objects)
 {
     /** The form of the names of backups. */
     static final String NAME = "\\d{4}-\\d\\d-\\d\\dT\\d{6}Z(-\\d+)?";
@@ -49,6 +51,11 @@ record RemoteBackup(String name, BackupManifest manifest, Map<String, StoredObje
         return name + "/" + BackupManifest.HASH_NAME;
     }
 
+    String recipientKey()
+    {
+        return name + "/recipient.txt";
+    }
+
     /** True if the upload has ended, and no deletion has begun. */
     boolean isFinished()
     {
@@ -70,19 +77,27 @@ record RemoteBackup(String name, BackupManifest manifest, Map<String, StoredObje
     Optional<String> keyOf(final BackupFile file)
     {
         return possibleKeysOf(file).stream().filter(objects::containsKey)
-            .filter((key) -> isCompressed(file, key) || objects.get(key).bytes() == file.bytes()).findFirst();
+            .filter((key) -> isCompressed(file, key) || (recipient.isEmpty() ?
+            objects.get(key).bytes() == file.bytes() : objects.get(key).bytes() > file.bytes())).findFirst();
     }
 
     /** Returns the keys of a file: plain, compressed and shared. */
     List<String> possibleKeysOf(final BackupFile file)
     {
         final String own = name + "/" + file.name();
-        return file.isCompressible() ? List.of(own, own + BlockGzip.SUFFIX) :
-            file.isShared() ? List.of(SHARED + file.sha256(), own) : List.of(own);
+        // Only backups with one key can share a file.
+        final String shared = SHARED + file.sha256() + (recipient.isEmpty() ? "" : "." + recipient);
+        return (file.isCompressible() ? Stream.of(own, own + BlockGzip.SUFFIX) :
+            file.isShared() ? Stream.of(shared, own) : Stream.of(own)).map((key) -> key + suffix()).toList();
+    }
+
+    private String suffix()
+    {
+        return recipient.isEmpty() ? "" : ".age";
     }
 
     boolean isCompressed(final BackupFile file, final String key)
     {
-        return key.equals(name + "/" + file.name() + BlockGzip.SUFFIX);
+        return key.equals(name + "/" + file.name() + BlockGzip.SUFFIX + suffix());
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.replay.backup;
 
+import com.exceptionfactory.jagged.PayloadException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.disk.BlockGzip;
 import io.muster.node.disk.DurableFiles;
@@ -11,6 +12,8 @@ import io.muster.replay.backup.ObjectStore.StoredObject;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,14 +52,18 @@ public final class RemoteBackups implements AutoCloseable
 
     private static final int MANIFEST_BYTES_MAX = 64 << 20;
     private static final Predicate<String> IS_OURS =
-        Pattern.compile(RemoteBackup.NAME + "/.+|" + RemoteBackup.SHARED + "\\p{XDigit}{64}").asMatchPredicate();
+        Pattern.compile(RemoteBackup.NAME + "/.+|" + RemoteBackup.SHARED + "\\p{XDigit}{64}(\\.\\w+\\.age)?")
+        .asMatchPredicate();
 
+    private final Set<String> deleted = new HashSet<>();
     private final String url;
     private final ObjectStore store;
+    private final BackupKeys keys;
     private final Consumer<String> out;
 
-    RemoteBackups(final String url, final ObjectStore store, final Consumer<String> out)
+    RemoteBackups(final String url, final ObjectStore store, final BackupKeys keys, final Consumer<String> out)
     {
+        this.keys = keys;
         this.url = url;
         this.store = store;
         this.out = out;
@@ -68,9 +76,9 @@ public final class RemoteBackups implements AutoCloseable
      * @param progress receives a line every few seconds of a transfer.
      */
     public static RemoteBackups at(
-        final S3Location location, final Consumer<String> out, final Consumer<String> progress)
+        final S3Location location, final BackupKeys keys, final Consumer<String> out, final Consumer<String> progress)
     {
-        return new RemoteBackups(location.url(), new S3Bucket(location, progress), out);
+        return new RemoteBackups(location.url(), new S3Bucket(location, progress), keys, out);
     }
 
     /**
@@ -88,7 +96,7 @@ public final class RemoteBackups implements AutoCloseable
         {
             throw ErrorCode.OPTION_INVALID.exception(backup + " needs the name that backup run gave it");
         }
-        final RemoteBackup before = new RemoteBackup(name, manifest, store.list(IS_OURS));
+        final RemoteBackup before = withRecipient(name, manifest, store.list(IS_OURS));
         if (before.objects().containsKey(before.manifestKey()) && !Arrays.equals(
             bytesOf(before.manifestKey(), before.objects()), Files.readAllBytes(backup.resolve(BackupManifest.NAME))))
         {
@@ -97,7 +105,12 @@ public final class RemoteBackups implements AutoCloseable
         final boolean wasThere = before.isWhole() && before.objects().containsKey(before.manifestKey());
         if (!wasThere)
         {
-            send(backup, before);
+            // An upload that began with another key cannot be continued.
+            if (before.objects().containsKey(before.manifestKey()) && !before.recipient().equals(keys.recipient()))
+            {
+                deleteAll(readAll(), (it) -> it.name().equals(name));
+            }
+            send(backup, new RemoteBackup(name, manifest, keys.recipient(), store.list(IS_OURS)));
         }
         final List<RemoteBackup> all = readAll();
         if (all.stream().noneMatch((it) -> it.name().equals(name) && it.isWhole()))
@@ -107,6 +120,38 @@ public final class RemoteBackups implements AutoCloseable
         out.accept(wasThere ? url + name + " is there already" : "Uploaded " + url + name);
         deleteAll(all, surplus(all, manifest.historyId(), keep).and((it) -> !it.name().equals(name))
             .or(isLeftBy(before)).or(RemoteBackups::isAbandoned));
+        purge();
+    }
+
+    /** Leaves what somebody else has deleted from the time of the retained backups, since that may be a mistake. */
+    private void purge() throws IOException
+    {
+        if (!deleted.isEmpty())
+        {
+            final List<RemoteBackup> all = readAll();
+            final Set<String> needed = sharedKeysOf(all);
+            final String oldest = all.stream().map(RemoteBackup::name).min(String::compareTo).orElse("");
+            store.purge(IS_OURS.and((key) -> key.startsWith(RemoteBackup.SHARED) ? !needed.contains(key) :
+                key.compareTo(oldest) < 0 || deleted.contains(key.substring(0, key.indexOf('/')))));
+        }
+    }
+
+    private static Set<String> sharedKeysOf(final List<RemoteBackup> backups)
+    {
+        return backups.stream().filter((it) -> it.manifest() != null).flatMap((it) -> it.manifest().files().stream()
+            .filter(BackupFile::isShared).map((file) -> it.possibleKeysOf(file).getFirst()))
+            .collect(Collectors.toSet());
+    }
+
+    private void put(final String key, final Path file, final BackupKeys by) throws IOException
+    {
+        store.put(key, Files.size(file), (target) ->
+        {
+            try (InputStream in = Files.newInputStream(file); OutputStream encrypted = by.encrypting(target))
+            {
+                in.transferTo(encrypted);
+            }
+        });
     }
 
     private void send(final Path backup, final RemoteBackup remote) throws IOException
@@ -116,7 +161,11 @@ public final class RemoteBackups implements AutoCloseable
         {
             throw damage.exception(backup);
         }
-        store.put(remote.manifestKey(), backup.resolve(BackupManifest.NAME));
+        put(remote.manifestKey(), backup.resolve(BackupManifest.NAME), BackupKeys.NONE);
+        if (!remote.recipient().isEmpty())
+        {
+            store.put(remote.recipientKey(), 0, (it) -> it.write(remote.recipient().getBytes(StandardCharsets.UTF_8)));
+        }
         // Uploads that fail for days must not fill the bucket. The new description protects the shared files.
         deleteAll(readAll(), isLeftBy(remote));
         final List<BackupFile> lacking =
@@ -126,9 +175,9 @@ public final class RemoteBackups implements AutoCloseable
         for (final BackupFile file : lacking)
         {
             final Path path = backup.resolve(file.name());
-            store.put(remote.possibleKeysOf(file).get(BlockGzip.isCompressed(path) ? 1 : 0), BlockGzip.stored(path));
+            put(remote.possibleKeysOf(file).get(BlockGzip.isCompressed(path) ? 1 : 0), BlockGzip.stored(path), keys);
         }
-        store.put(remote.hashKey(), backup.resolve(BackupManifest.HASH_NAME));
+        put(remote.hashKey(), backup.resolve(BackupManifest.HASH_NAME), BackupKeys.NONE);
     }
 
     /** Selects the cut uploads and deletions that came before a backup. */
@@ -155,7 +204,8 @@ public final class RemoteBackups implements AutoCloseable
     }
 
     /**
-     * Retains some backups of each history. Reads the newest backup of a history before it deletes an older one.
+     * Retains some backups of each history. Reads the newest backup of a history before it deletes an older one,
+     * unless its private key is missing.
      *
      * @throws CodedException NO_BACKUP; BACKUP_DAMAGED, and then nothing was deleted.
      */
@@ -174,6 +224,7 @@ public final class RemoteBackups implements AutoCloseable
             }
         }
         deleteAll(all, isDeleted);
+        purge();
     }
 
     private static List<String> historiesOf(final List<RemoteBackup> all)
@@ -183,6 +234,10 @@ public final class RemoteBackups implements AutoCloseable
 
     private void requireIntact(final RemoteBackup backup) throws IOException
     {
+        if (!backup.recipient().isEmpty() && keys.identityFile() == null)
+        {
+            return;
+        }
         for (final BackupFile file : backup.manifest().files())
         {
             if (!hashOf(backup, file).equals(file.sha256()))
@@ -196,11 +251,11 @@ public final class RemoteBackups implements AutoCloseable
     private String hashOf(final RemoteBackup backup, final BackupFile file) throws IOException
     {
         final String key = backup.keyOf(file).orElseThrow();
-        try (InputStream in = store.read(key, backup.objects().get(key).bytes()))
+        try (InputStream in = open(backup, key))
         {
             return BackupFile.of(file.name(), backup.isCompressed(file, key) ? BlockGzip.inflate(in) : in).sha256();
         }
-        catch (final ZipException | EOFException damaged)
+        catch (final ZipException | EOFException | PayloadException damaged)
         {
             return "";
         }
@@ -221,14 +276,14 @@ public final class RemoteBackups implements AutoCloseable
     {
         // A description that cannot be read may name any shared file.
         final boolean areAllKnown = others.stream().allMatch((it) -> it.manifest() != null);
-        final Set<String> needed = !areAllKnown ? Set.of() : others.stream()
-            .flatMap((it) -> it.manifest().files().stream()).map(BackupFile::sha256).collect(Collectors.toSet());
+        final Set<String> needed = sharedKeysOf(others);
+        deleted.add(backup.name());
         store.delete(backup.hashKey());
         for (final BackupFile file : backup.manifest().files())
         {
             for (final String key : backup.possibleKeysOf(file))
             {
-                if (key.startsWith(RemoteBackup.SHARED) && (!areAllKnown || needed.contains(file.sha256())))
+                if (key.startsWith(RemoteBackup.SHARED) && (!areAllKnown || needed.contains(key)))
                 {
                     continue;
                 }
@@ -242,6 +297,10 @@ public final class RemoteBackups implements AutoCloseable
                     store.delete(key);
                 }
             }
+        }
+        if (!backup.recipient().isEmpty())
+        {
+            store.delete(backup.recipientKey());
         }
         store.delete(backup.manifestKey());
     }
@@ -317,10 +376,31 @@ public final class RemoteBackups implements AutoCloseable
         Files.createDirectories(file.getParent());
         // A restore keeps the mode of the databases, which contain the hashes of passwords.
         FileModes.createFile(file, FileModes.PRIVATE_FILE);
-        try (InputStream in = store.read(key, backup.objects().get(key).bytes()))
+        try (InputStream in = open(backup, key))
         {
             DurableFiles.write(file, in::transferTo);
         }
+        catch (final PayloadException ex)
+        {
+            throw ErrorCode.BACKUP_DAMAGED.exception(url + key + " was changed after its encryption", ex);
+        }
+    }
+
+    private InputStream open(final RemoteBackup backup, final String key) throws IOException
+    {
+        final InputStream in = store.read(key, backup.objects().get(key).bytes());
+
+        return backup.recipient().isEmpty() || key.equals(backup.manifestKey()) || key.equals(backup.hashKey()) ? in :
+            keys.decrypting(in, backup.recipient());
+    }
+
+    private RemoteBackup withRecipient(
+        final String name, final BackupManifest manifest, final Map<String, StoredObject> objects) throws IOException
+    {
+        final String key = new RemoteBackup(name, manifest, "", objects).recipientKey();
+
+        return new RemoteBackup(name, manifest, !objects.containsKey(key) ? "" :
+            new String(bytesOf(key, objects), StandardCharsets.UTF_8).replaceAll("\\W", ""), objects);
     }
 
     /** Returns all backups that have a description, oldest first. */
@@ -332,8 +412,8 @@ public final class RemoteBackups implements AutoCloseable
         for (final String name : objects.keySet().stream().map((key) -> key.substring(0, key.indexOf('/'))).distinct()
             .filter((folder) -> objects.containsKey(folder + "/" + BackupManifest.NAME)).toList())
         {
-            final RemoteBackup unread = new RemoteBackup(name, null, objects);
-            all.add(new RemoteBackup(name, BackupManifest.outlineOf(bytesOf(unread.manifestKey(), objects),
+            final RemoteBackup unread = new RemoteBackup(name, null, "", objects);
+            all.add(withRecipient(name, BackupManifest.outlineOf(bytesOf(unread.manifestKey(), objects),
                 unread.isFinished() ? bytesOf(unread.hashKey(), objects) : null, known), objects));
         }
         all.sort(RemoteBackup.BY_AGE);

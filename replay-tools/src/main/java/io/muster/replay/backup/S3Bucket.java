@@ -1,6 +1,8 @@
 package io.muster.replay.backup;
 
+import io.muster.node.disk.DurableFiles.FileContent;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Endpoint;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -13,18 +15,19 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
+import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
 import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Enumeration;
@@ -35,6 +38,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +56,8 @@ import java.util.stream.Stream;
  */
 final class S3Bucket implements ObjectStore
 {
-    private static final int PARTS_MAX = 10_000;
+    /** S3 allows 10,000, and encryption adds a little to a file. */
+    private static final int PARTS_MAX = 9_900;
     private static final int ATTEMPTS_MAX = 4;
     private static final int NOT_FOUND = 404;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -70,6 +75,7 @@ final class S3Bucket implements ObjectStore
     private long reportedNs = System.nanoTime();
     private long expectedBytes;
     private long transferredBytes;
+    private volatile boolean hasVersions;
 
     /** @throws io.muster.node.error.CodedException CONFIG_MISSING or CONFIG_MALFORMED without usable credentials. */
     S3Bucket(final S3Location location, final Consumer<String> progress)
@@ -81,6 +87,10 @@ final class S3Bucket implements ObjectStore
         if (!endpoint.isEmpty() && !S3Location.isEndpoint(endpoint))
         {
             throw ErrorCode.CONFIG_MALFORMED.exception("AWS_ENDPOINT_URL must have the form https://HOST");
+        }
+        if (endpoint.startsWith("http:") && !Endpoint.isLoopback(URI.create(endpoint).getHost()))
+        {
+            throw ErrorCode.CONFIG_MALFORMED.exception("the endpoint of S3 needs https, unless it is on loopback");
         }
         final AwsCredentialsProvider credentials = S3Credentials.of(location.credentials());
         rememberSecrets(credentials);
@@ -187,37 +197,84 @@ final class S3Bucket implements ObjectStore
     }
 
     @Override
-    public void put(final String key, final Path file) throws IOException
+    public void put(final String key, final long bytes, final FileContent content) throws IOException
     {
-        final long bytes = Files.size(file);
-        final String name = location.prefix() + key;
-        if (bytes <= PART_BYTES)
+        final Upload upload = new Upload(key, partBytes(bytes));
+        content.writeTo(upload);
+        upload.finish();
+    }
+
+    /** Sends each full part. Closing does not finish the object, since a failed writer closes its stream too. */
+    private final class Upload extends OutputStream
+    {
+        private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+        private final List<CompletedPart> parts = new ArrayList<>();
+        private final String key;
+        private final String name;
+        private final int partBytes;
+        private String id;
+
+        Upload(final String key, final int partBytes)
         {
-            final byte[] all = Files.readAllBytes(file);
-            call("write", key, () -> client.putObject(
-                (it) -> it.bucket(bucket).key(name).contentMD5(Md5Utils.md5AsBase64(all)), bodyOf(all)));
-            report("uploading", key, bytes);
-            return;
+            this.key = key;
+            this.partBytes = partBytes;
+            name = location.prefix() + key;
         }
-        deleteParts(key);
-        final String id =
-            call("write", key, () -> client.createMultipartUpload((it) -> it.bucket(bucket).key(name))).uploadId();
-        final List<CompletedPart> parts = new ArrayList<>();
-        try (DataInputStream in = new DataInputStream(Files.newInputStream(file)))
+
+        @Override
+        public void write(final int value)
         {
-            for (long sent = 0; sent < bytes; sent += partBytes(bytes))
+            write(new byte[]{ (byte)value }, 0, 1);
+        }
+
+        @Override
+        public void write(final byte[] bytes, final int offset, final int length)
+        {
+            for (int done = 0; done < length;)
             {
-                final byte[] part = new byte[(int)Math.min(partBytes(bytes), bytes - sent)];
-                in.readFully(part);
-                final int number = parts.size() + 1;
-                final String tag = call("write", key, () -> client.uploadPart((it) -> it.bucket(bucket).key(name)
-                    .uploadId(id).partNumber(number).contentMD5(Md5Utils.md5AsBase64(part)), bodyOf(part))).eTag();
-                parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
-                report("uploading", key, part.length);
+                if (buffer.size() == partBytes)
+                {
+                    sendPart();
+                }
+                final int count = Math.min(length - done, partBytes - buffer.size());
+                buffer.write(bytes, offset + done, count);
+                done += count;
             }
         }
-        call("write", key, () -> client.completeMultipartUpload(
-            (it) -> it.bucket(bucket).key(name).uploadId(id).multipartUpload((upload) -> upload.parts(parts))));
+
+        private void sendPart()
+        {
+            if (id == null)
+            {
+                deleteParts(key);
+                id = call("write", key, () -> client.createMultipartUpload((it) -> it.bucket(bucket).key(name)))
+                    .uploadId();
+            }
+
+            final byte[] part = buffer.toByteArray();
+            final int number = parts.size() + 1;
+            final String tag = call("write", key, () -> client.uploadPart((it) -> it.bucket(bucket).key(name)
+                .uploadId(id).partNumber(number).contentMD5(Md5Utils.md5AsBase64(part)), bodyOf(part))).eTag();
+            parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
+            buffer.reset();
+            report("uploading", key, part.length);
+        }
+
+        void finish()
+        {
+            if (id == null)
+            {
+                final byte[] all = buffer.toByteArray();
+                call("write", key, () -> client.putObject(
+                    (it) -> it.bucket(bucket).key(name).contentMD5(Md5Utils.md5AsBase64(all)), bodyOf(all)));
+                report("uploading", key, all.length);
+                return;
+            }
+
+            sendPart();
+            call("write", key, () -> client.completeMultipartUpload(
+                (it) -> it.bucket(bucket).key(name).uploadId(id).multipartUpload((upload) -> upload.parts(parts))));
+        }
     }
 
     /** Returns the size of the parts of a file. */
@@ -265,8 +322,30 @@ final class S3Bucket implements ObjectStore
     @Override
     public void delete(final String key)
     {
-        ignoringAbsence(
-            "delete", key, () -> client.deleteObject((it) -> it.bucket(bucket).key(location.prefix() + key)));
+        ignoringAbsence("delete", key, () -> hasVersions |= Boolean.TRUE.equals(
+            client.deleteObject((it) -> it.bucket(bucket).key(location.prefix() + key)).deleteMarker()));
+    }
+
+    /** Removes the markers last, since the object would appear again without them. */
+    @Override
+    public void purge(final Predicate<String> isWanted)
+    {
+        if (!hasVersions)
+        {
+            return;
+        }
+
+        final List<ListObjectVersionsResponse> pages = call("list the versions of", "", () ->
+            client.listObjectVersionsPaginator((it) -> it.bucket(bucket).prefix(location.prefix())).stream().toList());
+        final List<DeleteMarkerEntry> markers = pages.stream().flatMap((it) -> it.deleteMarkers().stream()).toList();
+        final Set<String> hidden = markers.stream().filter(DeleteMarkerEntry::isLatest).map(DeleteMarkerEntry::key)
+            .filter((name) -> isWanted.test(name.substring(location.prefix().length()))).collect(Collectors.toSet());
+        Stream.concat(
+            pages.stream().flatMap((it) -> it.versions().stream()).map((it) -> Map.entry(it.key(), it.versionId())),
+            markers.stream().map((it) -> Map.entry(it.key(), it.versionId())))
+            .filter((it) -> hidden.contains(it.getKey())).forEach((version) ->
+            ignoringAbsence("delete the versions of", version.getKey().substring(location.prefix().length()), () ->
+            client.deleteObject((it) -> it.bucket(bucket).key(version.getKey()).versionId(version.getValue()))));
     }
 
     private void ignoringAbsence(final String verb, final String key, final Runnable request)

@@ -1,6 +1,7 @@
 package io.muster.replay.backup;
 
 import io.muster.node.Await;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.platform.FileModes;
 import org.sqlite.SQLiteConfig;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -63,6 +65,7 @@ final class StoreSnapshot implements AutoCloseable
                 snapshot.copy(database, copy);
                 progress.accept("checking the copy of " + database.getFileName());
                 ids.addAll(check(database, copy));
+                rewriteAccounts(copy);
             }
         }
         catch (final SQLException ex)
@@ -159,6 +162,27 @@ final class StoreSnapshot implements AutoCloseable
             return query(connection, "SELECT name FROM sqlite_schema").contains("muster_schema") ?
                 query(connection, "SELECT id FROM muster_schema").stream().map(Long::valueOf).toList() : List.of();
         }
+    }
+
+    /** Unused parts of pages may still have the addresses of accounts that were deleted. */
+    private static void rewriteAccounts(final Path copy) throws IOException, SQLException
+    {
+        final Path clean = copy.resolveSibling(copy.getFileName() + DurableFiles.PARTIAL);
+        try (Connection connection = connect(copy))
+        {
+            if (!query(connection, "SELECT name FROM sqlite_schema").contains("account_credentials"))
+            {
+                return;
+            }
+            FileModes.createFile(clean, FileModes.PRIVATE_FILE);
+            try (PreparedStatement vacuum = connection.prepareStatement("VACUUM INTO ?"))
+            {
+                vacuum.setString(1, clean.toAbsolutePath().toString());
+                vacuum.execute();
+            }
+        }
+        Files.delete(copy);
+        DurableFiles.rename(clean, copy);
     }
 
     private static SQLiteConnection connect(final Path database) throws SQLException

@@ -1,6 +1,9 @@
 package io.muster.replay.backup;
 
+import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.muster.node.disk.BlockGzip;
+import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.DurableFiles.FileContent;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;
@@ -8,11 +11,13 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +40,7 @@ class RemoteBackupsTest
 
     private final MemoryBucket bucket = new MemoryBucket();
     private final List<String> lines = new ArrayList<>();
-    private final RemoteBackups remote = new RemoteBackups(URL, bucket, lines::add);
+    private final RemoteBackups remote = new RemoteBackups(URL, bucket, BackupKeys.NONE, lines::add);
 
     @TempDir
     private Path dir;
@@ -182,6 +187,43 @@ class RemoteBackupsTest
         return "2026-12-0" + day + "T120000Z";
     }
 
+    @Test
+    void shouldEncryptForEachKeyInTurnAndStillRestoreThePlainBackup() throws Exception
+    {
+        final RemoteBackups first = withNewKey("first");
+        final RemoteBackups second = withNewKey("second");
+        remote.upload(make(1, "a", "same version"), 3);
+        final Set<String> plain = Set.copyOf(bucket.contents.keySet());
+        first.upload(make(2, "a", "same version"), 3);
+        second.upload(make(3, "a", "same version"), 3);
+
+        assertEquals(List.of(), bucket.contents.keySet().stream().filter((key) -> !plain.contains(key) &&
+            !key.matches(".*/(backup.json.*|recipient.txt)") &&
+            !new String(bucket.contents.get(key), StandardCharsets.ISO_8859_1).startsWith("age-encryption.org/v1"))
+            .toList());
+        assertNull(BackupDamage.find(second.download(name(1), dir.resolve("plain"))));
+        assertNull(BackupDamage.find(first.download(name(2), dir.resolve("one"))));
+        assertError(ErrorCode.CONFIG_MISSING, () -> remote.download("", dir.resolve("none")));
+        assertError(ErrorCode.CONFIG_MALFORMED, () -> first.download("", dir.resolve("wrong")));
+
+        second.prune(1);
+        assertNull(BackupDamage.find(second.download("", dir.resolve("two"))));
+        assertEquals(7, bucket.contents.size(), bucket.contents.keySet()::toString);
+
+        final byte[] log = bucket.contents.get(name(3) + "/cluster/log.age");
+        log[log.length - 1] ^= 1;
+        assertError(ErrorCode.BACKUP_DAMAGED, () -> second.download("", dir.resolve("changed")));
+    }
+
+    private RemoteBackups withNewKey(final String name) throws Exception
+    {
+        final KeyPair pair = new X25519KeyPairGenerator().generateKeyPair();
+        DurableFiles.writeSecret(dir.resolve(name), "# created: today\r\n" + pair.getPrivate() + "\r\n");
+
+        return new RemoteBackups(
+            URL, bucket, new BackupKeys(pair.getPublic().toString(), dir.resolve(name)), lines::add);
+    }
+
     private Path make(final int day, final String historyId, final String version) throws IOException
     {
         final Path backup = dir.resolve(historyId).resolve(name(day));
@@ -221,10 +263,12 @@ class RemoteBackupsTest
         }
 
         @Override
-        public void put(final String key, final Path file) throws IOException
+        public void put(final String key, final long bytes, final FileContent content) throws IOException
         {
             change();
-            store(key, Files.readAllBytes(file));
+            final ByteArrayOutputStream out = new ByteArrayOutputStream();
+            content.writeTo(out);
+            store(key, out.toByteArray());
         }
 
         void store(final String key, final byte[] content)
