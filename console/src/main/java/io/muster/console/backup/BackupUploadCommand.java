@@ -24,7 +24,7 @@ import java.util.concurrent.Callable;
     },
     footer = {
         "  ./muster backup upload /mnt/backups --to s3://my-bucket/play --keep 30 \\",
-        "      --s3-endpoint https://s3.example.com --s3-credentials s3.keys --s3-recipient age1..."
+        "      --s3-endpoint https://s3.example.com --s3-credentials s3.keys --s3-recipient PUBLIC_KEY"
     })
 final class BackupUploadCommand implements Callable<Integer>
 {
