@@ -17,6 +17,6 @@ public final class ViewedOperations
     public static ObjectNode hide(final ObjectNode row)
     {
         row.remove(HIDDEN);
-        return row.path("kind").asText().matches("change.(token|setting)") ? row.put("phase", "") : row;
+        return row.path("kind").asText().matches("token|setting") ? row.put("phase", "") : row;
     }
 }
