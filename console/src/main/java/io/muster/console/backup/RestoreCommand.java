@@ -44,8 +44,8 @@ import java.util.Optional;
             " masters with data of the earlier cluster cannot join it. Settings, operations and the numbering of" +
             " users and instances continue.",
         "",
-        "The SQLite databases of the backup become the directory store. A store that exists there is newer, and stays.",
-        "The same holds for the files of ratings in the directory ratings."
+        "The SQLite databases of the backup become the directory store. A store that exists there is newer, and" +
+            " stays. The same holds for the files in the directory ratings."
     },
     exitCodeList = {
         "0:the directories are ready, or the backup can be restored (--dry-run)",
@@ -56,7 +56,7 @@ import java.util.Optional;
         "      --members \"0=10.0.0.1:20000,1=10.0.0.2:20000,2=10.0.0.3:20000\"",
         "  ./muster restore ... --to-time 2026-12-24T11:58:00Z --dry-run",
         "  ./muster restore s3://my-bucket/play --into data --members 0=127.0.0.1:20000 \\",
-        "      --s3-endpoint https://s3.example.com --s3-credentials s3.keys"
+        "      --s3-endpoint https://s3.example.com --s3-credentials s3.keys --s3-identity backup.key"
     })
 public final class RestoreCommand implements MusterCommand
 {

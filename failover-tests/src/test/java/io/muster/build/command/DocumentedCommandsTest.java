@@ -22,7 +22,7 @@ class DocumentedCommandsTest
     private static final Path ROOT = Path.of(System.getProperty("muster.root", ".."));
     private static final CommandLine PARSER = Muster.commandLine(true);
     private static final Pattern COMMAND = Pattern.compile("\\./muster ([^`\n|]+)");
-    private static final Pattern OPTION = Pattern.compile("(?<= )--[a-z][a-z-]*");
+    private static final Pattern OPTION = Pattern.compile("(?<= )--[a-z][a-z0-9-]*");
 
     @Test
     void shouldExistWithTheirOptions() throws IOException

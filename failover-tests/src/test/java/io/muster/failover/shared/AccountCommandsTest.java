@@ -63,7 +63,7 @@ class AccountCommandsTest
         assertEquals(List.of("unbanned", "repeated"), Stream.of(1, 2).map((attempt) ->
             api.post(unban, JsonNodeFactory.instance.objectNode(), "unban-" + id).path("outcome").asText()).toList());
         final String password =
-            operator.run("account reset-password ida --yes").replaceAll("(?s).* is (\\w+) .*", "$1");
+            operator.run("account reset-password ida --keep-credentials --yes").replaceAll("(?s).* is (\\w+) .*", "$1");
         assertTrue(cluster.players.login("Ida", Credential.email("ida@example.com", password)).isWelcome());
         assertMatches(".*\"ida@example.com\".*\"coins\" : 500.*",
             operator.runRemote("account export ida --reason asked"));

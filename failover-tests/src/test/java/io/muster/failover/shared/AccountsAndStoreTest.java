@@ -13,6 +13,7 @@ import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.game.samples.HeroHall;
+import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.NodeSpec;
 import io.muster.operations.local.ProcessKind;
@@ -45,6 +46,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class AccountsAndStoreTest
 {
     private static final String PASSWORD = "tangerine-lighthouse-41";
+    private static final List<String> ADDRESSES = List.of("linnea@example.com", "LINNEA@example.com");
     private static final String NEW_PASSWORD = "marzipan-submarine-87";
 
     private final Operator operator;
@@ -126,8 +128,11 @@ class AccountsAndStoreTest
         resultOf(back.player().account().delete());
         assertEquals(RefusalCode.OWNER_DELETED, refusalOf(back));
 
-        // The capture of a session node has the last login, so the search can find what the capture contains.
-        players.await(() -> !filesWith("session-", List.of("LINNEA@example.com")).isEmpty());
+        // The capture of a session node has this later login, so the search can find what the capture contains.
+        players.login("Lastborn");
+        players.await(() -> !filesWith("session-", List.of("Lastborn")).isEmpty());
+        Await.until(Operator.COMMAND_S, () -> filesWith("", ADDRESSES).toString(),
+            () -> filesWith("", ADDRESSES).isEmpty());
         assertEquals(List.of(), filesWith("", List.of(PASSWORD, NEW_PASSWORD, deviceSecret,
             latin(identity.tokenBytes()), latin(identity.keyBytes()))));
     }
