@@ -45,10 +45,6 @@
                     <groupId>io.netty</groupId>
                     <artifactId>netty-codec-http3</artifactId>
                 </exclusion>
-                <exclusion>
-                    <groupId>io.netty</groupId>
-                    <artifactId>netty-codec-classes-quic</artifactId>
-                </exclusion>
             </exclusions>
         </dependency>
         <dependency>
