@@ -40,7 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A party of three on its way from a town into a dungeon, under the invariants of the simulation. */
 @Tag("simulation")
-class TravelScenarioTest
+class TravelScenarioIT
 {
     private static final int WAIT_MS = 15_000;
     /** The phase of a traveller whose game is asked to hand it over. */
@@ -214,9 +214,8 @@ class TravelScenarioTest
 
     private static Stream<Arguments> kills()
     {
-        final int stepMs = Boolean.getBoolean("broad") ? 2 : 20;
         return Stream.of("town", "dungeon", "leader").flatMap((process) ->
-            IntStream.iterate(0, (ms) -> ms <= 64, (ms) -> ms + stepMs).mapToObj((ms) -> Arguments.of(process, ms)));
+            IntStream.iterate(0, (ms) -> ms <= 64, (ms) -> ms + 2).mapToObj((ms) -> Arguments.of(process, ms)));
     }
 
     /** The member's seat waits for an acknowledgement, so its hand-over reaches the master after the takeover. */
