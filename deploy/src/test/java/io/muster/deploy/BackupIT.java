@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,9 @@ class BackupIT
             cluster.start();
             final Map<String, String> environment = install(cluster.node(ProcessKind.MASTER, 0).spec().config());
 
-            final JsonNode alone = backUp(KubernetesIT.backup(), environment, folder.resolve("without databases"));
+            final Map<String, String> withServer = new HashMap<>(environment);
+            withServer.put("MUSTER_STORE_URL", "postgresql://localhost/store");
+            final JsonNode alone = backUp(KubernetesIT.backup(), withServer, folder.resolve("without databases"));
             assertEquals(0, alone.get("databases").size());
 
             Files.createFile(Files.createDirectory(plan.data().resolve("match-1")).resolve("ratings.txt"));
