@@ -73,9 +73,10 @@ class EngineSdksIT
             "dotnet", game.resolve("dotnet/Muster.Driver.dll").toString(), "--engine", passFile().toString()));
     }
 
-    private Path passFile()
+    /** An isolated server reads no folder that only its owner can read. */
+    private Path passFile() throws IOException
     {
-        return folder.resolve("pass");
+        return Files.createDirectories(folder.resolve("passes")).resolve("pass");
     }
 
     /** Seats one player on a server, and returns all lines of that server. @param leaves true if the player leaves. */

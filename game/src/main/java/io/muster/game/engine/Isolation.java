@@ -91,10 +91,12 @@ final class Isolation
             .filter((it) -> it.startsWith("/")).map(Path::of);
     }
 
+    /** Returns the folders that the arguments name, and those of their files, since libraries lie beside a program. */
     private static Stream<Path> named(final List<String> command)
     {
         return command.stream().skip(1).flatMap((word) -> Stream.of(word.split("[=:]")))
-            .filter((it) -> it.startsWith("/") && new File(it).exists()).map(Path::of)
+            .filter((it) -> it.startsWith("/") && !it.startsWith("//")).map(Path::of)
+            .flatMap((it) -> Files.isDirectory(it) ? Stream.of(it) : Stream.of(it, it.getParent()))
             .filter((it) -> !isPrivate(it));
     }
 
