@@ -380,6 +380,7 @@ public final class PlayerSimulation implements AutoCloseable
     boolean expects(final RefusalCode code)
     {
         return settings.mayLackDatabases && ExpectedRefusals.withoutDatabase(code) ||
+            settings.mayLackGameNodes && code == RefusalCode.SAVE_PENDING ||
             settings.mayLackWorldNodes && code == RefusalCode.NO_WORLD_NODE ||
             settings.mayTimeOutCalls && code == RefusalCode.CALL_TIMED_OUT;
     }

@@ -44,6 +44,8 @@ public final class PlayerSimulationSettings
 
     /** True if a database may be away during the run, so that logins, joins and reads may be refused for that. */
     public boolean mayLackDatabases;
+    /** True if a game node may be away with the last writes of a game, so that the next game must wait for them. */
+    public boolean mayLackGameNodes;
 
     /** Texts that players send as inputs in an unknown game; if empty, numbers from 0 to 99. */
     public List<String> inputs = List.of();

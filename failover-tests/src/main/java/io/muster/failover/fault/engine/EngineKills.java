@@ -2,6 +2,7 @@ package io.muster.failover.fault.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.crash.CrashLimits;
 import io.muster.failover.fault.IneffectiveFaultException;
@@ -67,6 +68,13 @@ public final class EngineKills implements StoreFault
     public boolean takesDatabaseAway()
     {
         return false;
+    }
+
+    @Override
+    public void preparePlayers(final PlayerSimulationSettings players)
+    {
+        StoreFault.super.preparePlayers(players);
+        players.mayLackGameNodes = true;
     }
 
     @Override

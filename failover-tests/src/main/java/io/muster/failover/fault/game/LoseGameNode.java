@@ -1,5 +1,6 @@
 package io.muster.failover.fault.game;
 
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
@@ -91,6 +92,13 @@ public final class LoseGameNode implements StoreFault
     public boolean takesDatabaseAway()
     {
         return false;
+    }
+
+    @Override
+    public void preparePlayers(final PlayerSimulationSettings players)
+    {
+        StoreFault.super.preparePlayers(players);
+        players.mayLackGameNodes = true;
     }
 
     @Override
