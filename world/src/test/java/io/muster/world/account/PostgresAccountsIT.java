@@ -45,7 +45,8 @@ class PostgresAccountsIT extends SqlAccountContract
     @Override
     Map<String, String> newDatabase()
     {
-        return Map.of("accounts.url", postgres.createDatabase("accounts_" + ++databases).toString(),
+        // The other lanes of the long tests may keep a new connection waiting for seconds.
+        return Map.of("accounts.url", postgres.createDatabase("accounts_" + ++databases) + "&connectTimeout=60",
             "accounts.passwordFile", postgres.passwordFile().toString());
     }
 
