@@ -288,7 +288,7 @@ class StoreCopyIT
 
     private static List<String> query(final DatabaseUrl url, final String text)
     {
-        try (SqlDatabase database = new SqlDatabase(url, server.password(), 1))
+        try (SqlDatabase database = patient(url))
         {
             return database.read((sql) -> sql.list(text, (row) ->
             {
@@ -306,9 +306,17 @@ class StoreCopyIT
 
     private static void execute(final DatabaseUrl url, final String text)
     {
-        try (SqlDatabase database = new SqlDatabase(url, server.password(), 1))
+        try (SqlDatabase database = patient(url))
         {
             database.write((sql) -> sql.update(text));
         }
+    }
+
+    /** On a busy machine, the test needs seconds for the rows of one query. */
+    private static SqlDatabase patient(final DatabaseUrl url)
+    {
+        return new SqlDatabase(url.product() == DatabaseUrl.Product.SQLITE ? url : DatabaseUrl.parse("url",
+            url + "&connectTimeout=60&socketTimeout=120&options=-c%20idle_in_transaction_session_timeout=0"),
+            server.password(), 1);
     }
 }
