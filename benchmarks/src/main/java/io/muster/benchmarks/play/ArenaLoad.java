@@ -77,8 +77,8 @@ final class ArenaLoad
         final double bytesPerOutput = counts.outputBytes / (double)counts.outputs;
 
         drain();
-        return new PlayMeasurement(
-            cores, packetsPerSecond, bytesPerOutput, counts.latencyNs, counts.inputsLost, warmUpSeconds, compilerCores);
+        return new PlayMeasurement(cores, packetsPerSecond, bytesPerOutput, counts.latencyNs, counts.inputsLost,
+            counts.inputsLate, warmUpSeconds, compilerCores);
     }
 
     /**
@@ -161,7 +161,7 @@ final class ArenaLoad
             LockSupport.parkNanos(SLEEP_NS);
             client.poll(System.nanoTime());
         }
-        counts.inputsLost += pending();
+        counts.inputsLate += pending();
     }
 
     private int pending()

@@ -56,7 +56,7 @@ final class ArenaPlayer
         }
         else
         {
-            counts.inputsLost++;
+            counts.inputsLate++;
         }
     }
 
@@ -120,11 +120,11 @@ final class ArenaPlayer
         }
     }
 
-    /** Counts the pending inputs as lost. There are none after the last output of a round. */
+    /** Counts the pending inputs as late. There are none after the last output of a round. */
     void onSeatClosed()
     {
         sender = null;
-        counts.inputsLost += pending();
+        counts.inputsLate += pending();
         pendingDueNs.clear();
     }
 

@@ -144,7 +144,7 @@ final class LossyBenchmark
         rows.add(String.format(Locale.ROOT, "%-24s %8.1f %8.1f %12d", title,
             put(key + "P50Ms", run.latencyMs(50)), put(key + "P99Ms", run.latencyMs(99)), run.inputsLost()));
         json.put(key + "InputsLost", run.inputsLost())
-            .put("valid", json.get("valid").asBoolean() && run.inputsLost() == 0);
+            .put("valid", json.get("valid").asBoolean() && run.inputsLost() + run.inputsLate() == 0);
     }
 
     private double put(final String key, final double value)

@@ -4,7 +4,7 @@ import org.HdrHistogram.Histogram;
 
 import java.util.concurrent.TimeUnit;
 
-/** The packets of all players since the end of the warm-up, and their lost inputs since the start. */
+/** The packets of all players since the end of the warm-up, and their missing inputs since the start. */
 final class PacketCounts
 {
     /** From the due time of an input to the first output that shows the input. */
@@ -13,7 +13,10 @@ final class PacketCounts
     long inputs;
     long outputs;
     long outputBytes;
+    /** Acknowledged by the game, but never shown. */
     long inputsLost;
+    /** Still unacknowledged when the seat or the run ended, or not sent because too many were waiting. */
+    long inputsLate;
 
     void endWarmUp()
     {

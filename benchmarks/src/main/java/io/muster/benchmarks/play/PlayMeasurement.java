@@ -18,6 +18,7 @@ record PlayMeasurement(
     double bytesPerOutput,
     Histogram latencyNs,
     long inputsLost,
+    long inputsLate,
     double warmUpSeconds,
     double compilerCores)
 {

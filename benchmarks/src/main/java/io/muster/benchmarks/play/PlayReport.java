@@ -46,6 +46,8 @@ final class PlayReport
         put(server.key("compilerCores"), run.compilerCores());
         json.put(server.key("inputsLost"), run.inputsLost());
         require(run.inputsLost() == 0, server + " lost " + run.inputsLost() + " inputs");
+        json.put(server.key("inputsLate"), run.inputsLate());
+        require(run.inputsLate() == 0, server + " did not take " + run.inputsLate() + " inputs in time");
         require(run.packetsPerSecond() >= PACKET_SHARE_MIN * plannedPerSecond,
             server + " carried " + Math.round(run.packetsPerSecond()) + " of " + plannedPerSecond + " packets/s");
         Stream.of(PlayServer.MUSTER, PlayServer.FRONT, PlayServer.SERVE, PlayServer.ENDLESS)

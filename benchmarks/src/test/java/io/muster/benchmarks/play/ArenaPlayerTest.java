@@ -36,6 +36,14 @@ class ArenaPlayerTest
         assertEquals(List.of(1L, 1L, 70L), List.of(counts.inputs, counts.outputs, counts.latencyNs.getMaxValue()));
     }
 
+    @Test
+    void shouldCountAnInputThatWaitsWhenItsSeatClosesAsLate()
+    {
+        player.onSeatClosed();
+
+        assertEquals(List.of(0L, 1L), List.of(counts.inputsLost, counts.inputsLate));
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 40, 0, true", "2, 40, 0, false", "1, 35, 0, false", "1, 40, 1, false"})
     void shouldInvalidateARunWithALostInputOrFewPacketsOrADroppedCapture(
@@ -44,9 +52,8 @@ class ArenaPlayerTest
         final PlayReport report = new PlayReport(1, new PlayOptions(1, false, 1, false, false, false));
         player.onRoundOver(acked, 170);
 
-        report.add(PlayServer.MUSTER, new PlayMeasurement(
-            Map.of(ProcessHandle.current(), 0.1), packetsPerSecond, 64, counts.latencyNs, counts.inputsLost, 1, 0),
-            0.1);
+        report.add(PlayServer.MUSTER, new PlayMeasurement(Map.of(ProcessHandle.current(), 0.1), packetsPerSecond, 64,
+            counts.latencyNs, counts.inputsLost, counts.inputsLate, 1, 0), 0.1);
         report.addCapture(2, dropped, false);
 
         assertEquals(isValid, report.json().get("valid").asBoolean());

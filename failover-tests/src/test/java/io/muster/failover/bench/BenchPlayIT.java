@@ -38,6 +38,7 @@ class BenchPlayIT
         assertEquals(0, json.get("serveInputsLost").asInt(), json::toPrettyString);
         if (Boolean.getBoolean("idle"))
         {
+            assertEquals(0, json.get("serveInputsLate").asInt(), json::toPrettyString);
             assertFalse(json.get("notes").toString().contains(" lost "), json::toPrettyString);
         }
     }
@@ -52,10 +53,11 @@ class BenchPlayIT
         assertEquals(json.get("usPerPacket").asDouble(),
             json.get("sessionUsPerPacket").asDouble() + json.get("gameUsPerPacket").asDouble(), 0.01);
         assertEquals(0, json.get("inputsLost").asInt() + json.get("floorInputsLost").asInt(), json::toPrettyString);
+        assertEquals(0, json.get("inputsLate").asInt() + json.get("floorInputsLate").asInt(), json::toPrettyString);
 
         assumeTrue(json.has("colyseusVersions"), json.get("notes")::toString);
         assertPositive(json, "colyseusUsPerPacket", "ratioToColyseus", "colyseusP99Ms");
-        assertEquals(0, json.get("colyseusInputsLost").asInt());
+        assertEquals(0, json.get("colyseusInputsLost").asInt() + json.get("colyseusInputsLate").asInt());
         assertEquals(json.get("floorBytesPerOutput").asDouble(), json.get("colyseusBytesPerOutput").asDouble(), 1);
     }
 
