@@ -23,6 +23,12 @@ public enum Encryption
         return compareTo(step) >= 0;
     }
 
+    /** Returns the later of two steps. */
+    public Encryption atLeast(final Encryption step)
+    {
+        return includes(step) ? this : step;
+    }
+
     /** Returns the value as a key file has it. */
     public String word()
     {

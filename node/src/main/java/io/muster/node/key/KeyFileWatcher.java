@@ -26,6 +26,7 @@ public final class KeyFileWatcher implements AutoCloseable
     private final Thread thread = new Thread(this::run, "key-file");
     private volatile KeyFile contents;
     private Consumer<KeyFile> beforeUse = (changed) -> {};
+    private Runnable afterCheck = () -> {};
     private String lastWarning = "";
 
     /**
@@ -47,6 +48,13 @@ public final class KeyFileWatcher implements AutoCloseable
     {
         beforeUse = listener;
         listener.accept(contents);
+        return this;
+    }
+
+    /** Gives the thread a further task for each second. Precedes the start. */
+    public KeyFileWatcher alsoRun(final Runnable task)
+    {
+        afterCheck = task;
         return this;
     }
 
@@ -107,6 +115,7 @@ public final class KeyFileWatcher implements AutoCloseable
                 {
                     check();
                 }
+                afterCheck.run();
                 beforePrevious = previous;
                 previous = version;
             }

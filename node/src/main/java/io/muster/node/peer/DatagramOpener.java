@@ -47,18 +47,8 @@ final class DatagramOpener
     {
         sender = null;
         final KeyFile keys = authentication.keys();
-        final int frameBytes;
-        if (SealedDatagram.isSealed(datagram, length))
-        {
-            frameBytes = keys.encryption() == Encryption.OFF ?
-                refuse(datagram, length, source, "which was encrypted, but the key file here has encryption off") :
-                openSealed(datagram, length, source, keys);
-        }
-        else
-        {
-            frameBytes = keys.encryption() == Encryption.REQUIRE ?
-                refuse(datagram, length, source, "which was not encrypted, as the key file here requires") : length;
-        }
+        final int frameBytes = SealedDatagram.isSealed(datagram, length) ?
+            openSealed(datagram, length, source, keys) : passPlain(datagram, length, source, keys);
         if (frameBytes == 0)
         {
             datagram.putShort(HeaderFlyweight.TYPE_FIELD_OFFSET, (short)HeaderFlyweight.HDR_TYPE_EXT);
@@ -72,14 +62,37 @@ final class DatagramOpener
         return sender;
     }
 
+    private int passPlain(
+        final UnsafeBuffer datagram, final int length, final InetSocketAddress source, final KeyFile keys)
+    {
+        if (keys.encryption() == Encryption.REQUIRE)
+        {
+            return refuse(datagram, length, source, "which was not encrypted, as the key file here requires");
+        }
+        if (authentication.encryption() == Encryption.REQUIRE && !isSetup(datagram))
+        {
+            // The peer encrypts as soon as it has read a datagram of this process, and repeats what was refused.
+            authentication.refusedPeers().onUnverifiedDatagram();
+            return 0;
+        }
+        return length;
+    }
+
     private int openSealed(
         final UnsafeBuffer datagram, final int length, final InetSocketAddress source, final KeyFile keys)
     {
+        if (authentication.encryption() == Encryption.OFF)
+        {
+            authentication.step.onSealed();
+            authentication.refusedPeers().onUnverifiedDatagram();
+            return 0;
+        }
         final byte[] text = length > NodeSettings.SEAL_BYTES ? decrypt(datagram, length, keys) : null;
         if (text == null)
         {
             return refuse(datagram, length, source, "which was not encrypted with the cluster's key");
         }
+        authentication.step.onOpened();
         final long number = SealedDatagram.numberOf(datagram);
         if (!sender.window.add(number))
         {

@@ -45,7 +45,7 @@ final class DatagramSealer
     /** True if all datagrams must be encrypted. */
     boolean isOn()
     {
-        return authentication.keys().encryption().includes(Encryption.SEND);
+        return authentication.encryption().includes(Encryption.SEND);
     }
 
     /** Returns the number of datagrams for some frames: 1 or 2. */

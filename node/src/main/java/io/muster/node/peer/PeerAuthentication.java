@@ -8,7 +8,6 @@ import io.muster.node.key.KeyFileWatcher;
 import io.muster.node.settings.NodeSettings;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.SystemNanoClock;
-import org.agrona.concurrent.status.AtomicCounter;
 
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
@@ -29,12 +28,14 @@ public final class PeerAuthentication implements AutoCloseable
     final int mtuBytes;
     /** Null for a process without a region. */
     final LinkQuality linkQuality;
+    /** Null only for {@link #DISABLED}. */
+    final EncryptionStep step;
 
     private final SecureRandom random = new SecureRandom();
     private final RefusedPeers refusedPeers;
     private final KeyFileWatcher keyFile;
     private final SetupSignature signature;
-    /** Both exist before the driver's thread sees contents of the key file that need them. */
+    /** Both exist before the driver's thread sees a step that needs them. */
     private DatagramCipher cipher;
     private ByteBuffer outgoing;
 
@@ -50,12 +51,11 @@ public final class PeerAuthentication implements AutoCloseable
     {
         mtuBytes = settings.mtuBytes;
         linkQuality = settings.region.isEmpty() ? null : new LinkQuality(counters);
-        final AtomicCounter step = counters.counter(
-            "peer_encryption", "encryption between processes: 0 off, 1 accept, 2 send, 3 require");
+        step = new EncryptionStep(settings.isExposed(), counters, () -> loadCipher(warnings), warnings);
         refusedPeers = new RefusedPeers(counters, SystemNanoClock.INSTANCE, warnings);
         keyFile = settings.clusterKeyFile == null ? null :
             new KeyFileWatcher(NodeSettings.CLUSTER_KEY_FILE, settings.clusterKeyFile, warnings)
-                .announceTo((keys) -> prepare(keys.encryption(), step, warnings)).start();
+                .announceTo((keys) -> step.onKeyFile(keys.encryption())).alsoRun(step::update).start();
         signature = keyFile == null ? null : new SetupSignature(keyFile::secrets);
         if (signature != null)
         {
@@ -68,15 +68,15 @@ public final class PeerAuthentication implements AutoCloseable
     {
         mtuBytes = 0;
         linkQuality = null;
+        step = null;
         refusedPeers = null;
         keyFile = null;
         signature = null;
     }
 
-    /** Loads the cipher. In the driver's thread that could cause an election. */
-    private void prepare(final Encryption encryption, final AtomicCounter step, final Consumer<String> warnings)
+    private void loadCipher(final Consumer<String> warnings)
     {
-        if (encryption != Encryption.OFF && cipher == null)
+        if (cipher == null)
         {
             outgoing = ByteBuffer.allocateDirect(Configuration.MAX_UDP_PAYLOAD_LENGTH);
             cipher = new DatagramCipher(true);
@@ -89,12 +89,6 @@ public final class PeerAuthentication implements AutoCloseable
                     "nodes, which is slower; see docs/operating/encryption.md");
             }
         }
-        if (encryption.ordinal() < step.get() - 1)
-        {
-            warnings.accept(NodeSettings.CLUSTER_KEY_FILE + " has lowered the encryption by several steps, to " +
-                encryption.word() + "; if its line was lost, restore it");
-        }
-        step.setRelease(encryption.ordinal());
     }
 
     /** Changes the context of a driver that is not launched yet, and that has a single thread. */
@@ -116,6 +110,11 @@ public final class PeerAuthentication implements AutoCloseable
     KeyFile keys()
     {
         return keyFile == null ? NO_KEYS : keyFile.contents();
+    }
+
+    Encryption encryption()
+    {
+        return keyFile == null ? Encryption.OFF : step.current();
     }
 
     DatagramCipher cipher()

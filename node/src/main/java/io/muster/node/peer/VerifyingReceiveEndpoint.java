@@ -7,6 +7,7 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.muster.node.key.Encryption;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -30,6 +31,7 @@ public class VerifyingReceiveEndpoint extends NakPacingEndpoint
     private static final long REQUEST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int REQUEST_SLOTS = 256;
 
+    private final PeerAuthentication authentication;
     private final SetupSignature signature;
     private final DatagramSealer sealer;
     private final DatagramOpener opener;
@@ -50,6 +52,7 @@ public class VerifyingReceiveEndpoint extends NakPacingEndpoint
         final MediaDriver.Context context)
     {
         super(authentication.linkQuality, channel, dispatcher, statusIndicator, context);
+        this.authentication = authentication;
         signature = authentication.signature();
         sealer = new DatagramSealer(authentication);
         opener = new DatagramOpener(authentication, () -> hasDestinationControl() ? "the log" : bindAddressAndPort());
@@ -88,6 +91,12 @@ public class VerifyingReceiveEndpoint extends NakPacingEndpoint
         if (signature == null)
         {
             super.onSetupMessage(header, buffer, length, source, transportIndex);
+        }
+        else if (opener.sender() == null && authentication.encryption() == Encryption.REQUIRE &&
+            signature.isValid(buffer, length))
+        {
+            // The encrypted request tells a new process that its cluster encrypts.
+            requestSetup(header.sessionId(), header.streamId(), source, transportIndex);
         }
         else if (opener.sender() == null ? signature.isValid(buffer, length) : hasAnswered(opener.sender(), buffer))
         {
@@ -150,7 +159,7 @@ public class VerifyingReceiveEndpoint extends NakPacingEndpoint
         refusedPeers.onUnverifiedDatagram();
         if (frameBytes >= DataHeaderFlyweight.HEADER_LENGTH && !DataHeaderFlyweight.isEndOfStream(buffer))
         {
-            requestSetup(header, source, transportIndex);
+            requestSetup(header.sessionId(), header.streamId(), source, transportIndex);
         }
         return 0;
     }
@@ -192,14 +201,14 @@ public class VerifyingReceiveEndpoint extends NakPacingEndpoint
 
     /** After a restart of this process its peers continue their streams, and send a SETUP frame only on request. */
     private void requestSetup(
-        final DataHeaderFlyweight header, final InetSocketAddress source, final int transportIndex)
+        final int sessionId, final int streamId, final InetSocketAddress source, final int transportIndex)
     {
         final long nowNs = clock.nanoTime();
         final int slot = source.hashCode() & REQUEST_SLOTS - 1;
         if (nowNs - requestedNs[slot] >= REQUEST_INTERVAL_NS)
         {
             requestedNs[slot] = nowNs;
-            sendSetupElicitingStatusMessage(transportIndex, source, header.sessionId(), header.streamId());
+            sendSetupElicitingStatusMessage(transportIndex, source, sessionId, streamId);
         }
     }
 }

@@ -48,6 +48,7 @@ public final class NodeSettings
     public final long driverMemoryBytesMin;
     /** The directory of the media driver's buffers; no other process may use it. */
     public final Path aeronDir;
+    private boolean isExposed;
 
     /** @param kind {@code session}, {@code game} or {@code master}: the first word of the ready line. */
     public NodeSettings(final Settings settings, final String kind)
@@ -125,9 +126,16 @@ public final class NodeSettings
     /** Requires the cluster's key if other machines can reach an address of this process. */
     public void requireKey(final Settings settings, final String address)
     {
-        settings.require(clusterKeyFile != null || isAnyPeerAllowed || Preflight.isLoopback(address),
+        isExposed |= !Preflight.isLoopback(address);
+        settings.require(clusterKeyFile != null || isAnyPeerAllowed || !isExposed,
             "other machines can reach " + address + ", so " + CLUSTER_KEY_FILE + " must name the cluster's key; " +
             "create it with openssl rand -hex 32, or accept any process with node.anyPeerAllowed = true");
+    }
+
+    /** True if other machines can reach an address of this process. */
+    public boolean isExposed()
+    {
+        return isExposed;
     }
 
     private String defaultAeronDir()

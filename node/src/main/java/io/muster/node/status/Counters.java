@@ -99,6 +99,13 @@ public final class Counters
         return entry.counter.get();
     }
 
+    /** Returns the feature level that a master or a link to it has counted, or 0 while that is unknown. */
+    public long featureLevel()
+    {
+        return entries().stream().filter((it) -> it.name().endsWith("feature_level"))
+            .mapToLong((it) -> it.counter().get()).max().orElse(0);
+    }
+
     /** Returns all counters in the order of their names. */
     synchronized Collection<NamedCounter> entries()
     {

@@ -270,7 +270,8 @@ public final class HttpPageServer implements AutoCloseable
         }
         final boolean isSecured = page.access() == Access.SCRAPED ?
             connection.isEncrypted() : connection.hasClusterKey();
-        if (!isSecured && key.step() == Encryption.REQUIRE && !isOfThisMachine.test(connection.socket()))
+        final boolean needsTls = key.step() == Encryption.REQUIRE || key != PageKey.NONE && needsKey.test(head.path());
+        if (!isSecured && needsTls && !isOfThisMachine.test(connection.socket()))
         {
             return PageReply.of(UPGRADE_REQUIRED, ErrorCode.PAGE_KEY_DIFFERS.code() + " this page needs TLS" +
                 (page.access() == Access.SCRAPED ? "\n" : " with the cluster's key\n"));

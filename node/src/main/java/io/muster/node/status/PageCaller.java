@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Calls status pages and host agents. From the step {@code send} of the key file it uses TLS, and nothing that a peer
- * replies makes it use plain HTTP. Any thread may use it.
+ * Calls status pages and host agents. With a key, it uses TLS beyond loopback, and from the step {@code send} of the
+ * key file everywhere. Nothing that a peer replies makes it use plain HTTP. Any thread may use it.
  */
 public record PageCaller(HttpCaller http, PageKey key)
 {
@@ -45,7 +45,7 @@ public record PageCaller(HttpCaller http, PageKey key)
         throws IOException
     {
         final URI target = URI.create(url);
-        if (key.step().includes(Encryption.SEND))
+        if (key.step().includes(Encryption.SEND) || key.proof().isPresent() && !Preflight.isLoopback(target.getHost()))
         {
             final Optional<ClusterCertificates> certificates = key.certificates();
             if (certificates.isPresent())

@@ -225,8 +225,7 @@ public final class StatusPage implements AutoCloseable
     /** Processes of release 0.5 send only the token, so it opens all pages until their upgrade is finalized. */
     private boolean needsKey(final String path)
     {
-        return !path.equals("/status") && !path.equals("/metrics") && counters.entries().stream()
-            .noneMatch((it) -> it.name().endsWith("feature_level") && it.counter().get() == LEVEL_WITHOUT_KEYS);
+        return !path.equals("/status") && !path.equals("/metrics") && counters.featureLevel() != LEVEL_WITHOUT_KEYS;
     }
 
     private PageReply result(final byte[] query)

@@ -33,6 +33,13 @@ final class DriverProcess implements AutoCloseable
 
     DriverProcess(final Path folder, final ThreadMode mode, final String keysOrNull) throws IOException
     {
+        this(folder, mode, keysOrNull, false);
+    }
+
+    /** @param isExposed true to behave as a process that other machines can reach, although it binds to loopback. */
+    DriverProcess(final Path folder, final ThreadMode mode, final String keysOrNull, final boolean isExposed)
+        throws IOException
+    {
         final Map<String, String> values = new HashMap<>();
         values.put("node.aeronDir", CommonContext.generateRandomDirName());
         values.put("node.threads", mode.word());
@@ -43,6 +50,7 @@ final class DriverProcess implements AutoCloseable
             values.put(NodeSettings.CLUSTER_KEY_FILE, keyFile.toString());
         }
         final NodeSettings settings = new NodeSettings(Settings.of(null, values), "test");
+        settings.requireKey(settings.all, isExposed ? "192.0.2.1" : settings.host);
         authentication = new PeerAuthentication(settings, counters, warnings::add);
         threads = NodeThreads.launch(settings, authentication, Throwable::printStackTrace);
         aeron = Aeron.connect(threads.clientContext());

@@ -4,12 +4,14 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.key.Encryption;
 import io.muster.node.key.KeyFile;
 import io.muster.node.machine.Preflight;
 import io.muster.node.metrics.CounterNames;
 import io.muster.node.settings.ThreadMode;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -178,7 +180,7 @@ class EncryptedStreamsTest
     @ParameterizedTest
     @CsvSource({
         "0a, require, off, 'not encrypted, as the key file here requires'",
-        "0a, off, send, 'encrypted, but the key file here has encryption off'",
+        "0b, off, send, not encrypted with the cluster",
         "0b, accept, send, not encrypted with the cluster" })
     void shouldNameWhatDoesNotFit(final String secret, final String own, final String other, final String reason)
         throws Exception
@@ -192,6 +194,45 @@ class EncryptedStreamsTest
         assertFalse(subscription.isConnected());
         final String line = receiver.warnings.get(0);
         assertTrue(line.startsWith("M0160 ") && line.contains(":" + port) && line.contains(reason), line);
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "true, true", "true, false", "false, true", "false, false" })
+    void shouldEncryptARunningStreamOnceTheUpgradeIsFinalized(final boolean isKnownToSender, final boolean isExposed)
+        throws Exception
+    {
+        final DriverProcess knowing = start(true);
+        final AtomicCounter level = knowing.counters.counter("feature_level", "");
+        level.set(7);
+        final DriverProcess other = start(isExposed);
+        final Subscription subscription = (isKnownToSender ? other : knowing).subscribe(port, STREAM);
+        final ExclusivePublication publication = publish(isKnownToSender ? knowing : other, "");
+        exchange(publication, subscription);
+        assertTrue(isReadable());
+
+        level.set(8);
+        Await.until(60, () -> "the step", () -> knowing.authentication.encryption() == Encryption.REQUIRE);
+        exchange(publication, subscription);
+        relay.toReceiver.clear();
+        exchange(publication, subscription);
+
+        assertFalse(isReadable());
+        assertEquals(List.of(), Stream.concat(knowing.warnings.stream(), other.warnings.stream()).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "true, true", "true, false", "false, true", "false, false" })
+    void shouldLetANewProcessSendNoDataInClearText(final boolean isSender, final boolean isExposed) throws Exception
+    {
+        final DriverProcess running = start(true);
+        running.counters.counter("link_feature_level", "").set(8);
+        Await.until(60, () -> "the step", () -> running.counters.value("peer_encryption") == 3);
+        final DriverProcess fresh = start(isExposed);
+
+        exchange(publish(isSender ? fresh : running, ""), (isSender ? running : fresh).subscribe(port, STREAM));
+
+        assertFalse(isReadable());
+        assertEquals(0, running.counters.value("peers_refused_total") + fresh.counters.value("peers_refused_total"));
     }
 
     /** The log has such streams. */
@@ -257,7 +298,17 @@ class EncryptedStreamsTest
 
     private DriverProcess start(final ThreadMode mode, final String keys) throws IOException
     {
-        resources.addFirst(new DriverProcess(folder, mode, keys));
-        return (DriverProcess)resources.getFirst();
+        return keep(new DriverProcess(folder, mode, keys));
+    }
+
+    private DriverProcess start(final boolean isExposed) throws IOException
+    {
+        return keep(new DriverProcess(folder, ThreadMode.COMPACT, OLD, isExposed));
+    }
+
+    private DriverProcess keep(final DriverProcess process)
+    {
+        resources.addFirst(process);
+        return process;
     }
 }

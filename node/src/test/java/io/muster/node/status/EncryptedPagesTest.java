@@ -225,6 +225,19 @@ class EncryptedPagesTest
         }
     }
 
+    @Test
+    void shouldUseTlsBeyondLoopbackWithoutALineInTheKeyFile() throws IOException
+    {
+        server.close();
+        server = serve(new HttpPageServer(HOST, 0, token).encryptedBy(key("server", OLD), (socket) -> false)
+            .requireKeyFor((path) -> path.equals("/echo")), () -> {});
+        final PageCaller caller = new PageCaller(HTTP, key("client", OLD));
+
+        assertEquals(200, caller.send(url("/echo").replace(HOST, "0.0.0.0"), authorized, new byte[1]).status());
+        assertEquals(426, caller.send(url("/echo"), authorized, new byte[1]).status());
+        assertEquals(200, HTTP.send(url("/metrics"), authorized, null).status());
+    }
+
     private boolean isServed(final PageKey client)
     {
         try
