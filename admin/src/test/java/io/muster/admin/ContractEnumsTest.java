@@ -2,6 +2,7 @@ package io.muster.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
@@ -10,7 +11,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -41,6 +44,20 @@ class ContractEnumsTest
         }
 
         assertEquals(expected, Files.readString(source), "run this test with -Dcontract.rewrite=true");
+    }
+
+    /** The other routes that change something begin an operation themselves, or only store a file or a session. */
+    @Test
+    void shouldRecordEachCallThatChangesSomethingInTheAudit()
+    {
+        final Set<String> others = new TreeSet<>();
+        ApiContract.json().path("paths").forEachEntry((path, methods) -> methods.optional("post")
+            .filter((it) -> !it.path("x-changes-nothing").asBoolean() && !it.path("x-world-call").has("audit") &&
+            !it.path("x-cluster-call").has("audit")).ifPresent((it) -> others.add(path)));
+
+        assertEquals(new TreeSet<>(Set.of("/v1/operations", "/v1/operations/{operationId}/cancel", "/v1/tokens",
+            "/v1/tokens/{tokenId}/revoke", "/v1/join-tokens", "/v1/store/shards", "/v1/versions", "/v1/versions/page",
+            "/v1/session", "/v1/session/end")), others);
     }
 
     private static String constantOf(final String route, final JsonNode call, final boolean hasPage)
