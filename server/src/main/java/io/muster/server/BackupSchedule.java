@@ -12,6 +12,7 @@ import io.muster.node.time.RunClock;
 import io.muster.operations.local.JvmCommandLine;
 import io.muster.operations.local.ServerPlan;
 import io.muster.operations.master.MasterPages;
+import io.muster.replay.backup.BackupFolder;
 import io.muster.replay.backup.BackupRun;
 import io.muster.replay.backup.RatingFiles;
 import io.muster.replay.backup.StoreFiles;
@@ -152,6 +153,10 @@ final class BackupSchedule implements AutoCloseable
     {
         try
         {
+            if (kept.lastGood().isPresent() && new BackupFolder(kept.dir()).keepErasuresOf(plan.data()))
+            {
+                uploaded = null;
+            }
             // The time of the files counts, so a restart does not change the schedule. A time in the future means that
             // the clock was set back.
             if (kept.lastGood().isPresent() && Math.abs(System.currentTimeMillis() - kept.lastGoodMs()) < intervalMs)

@@ -27,6 +27,7 @@ import io.muster.node.time.RunClock;
 import io.muster.world.account.AccountSettings;
 import io.muster.world.account.Accounts;
 import io.muster.world.asset.ReportingStore;
+import io.muster.world.chat.RemovedMessages;
 import io.muster.world.link.AeronWorldBackend;
 import io.muster.world.link.Outbox;
 import io.muster.world.operator.AccountPages;
@@ -161,7 +162,10 @@ public final class WorldNode implements Node
         new ServicePages(features.services(), accounts.operations(), reporting).addTo(commands);
         new ReleasePages(accounts.operations(), store).addTo(commands);
         new WorkPages(features.services().work(), accounts.operations()).addTo(commands);
-        new ChatPages(features.chat(), events).addTo(commands);
+        final RemovedMessages removed =
+            resources.add(new RemovedMessages(accountSettings.erasureDir, features.chat(), WorldNode::warn));
+        removed.start(System.currentTimeMillis(), agent::wasAccepted);
+        new ChatPages(features.chat(), removed, events).addTo(commands);
         new AssetPages(features.assets()).addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);
         new DebtPages(features.debts()).addTo(commands);

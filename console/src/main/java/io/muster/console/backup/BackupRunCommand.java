@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** The command {@code backup run}. */
@@ -83,6 +84,8 @@ final class BackupRunCommand implements Callable<Integer>
             final Path backup = new BackupRun(settingsFile, backups.folder(), store, ratings,
                 spec.root().version()[0], phase.andThen(this::printPhase)).compressed(isCompressed)
                 .needingDatabases(!isWithoutStore).run();
+            Optional.ofNullable(storeDir).map((it) -> it.toAbsolutePath().normalize().getParent()).or(cluster::data)
+                .ifPresent((data) -> backups.folder().keepErasuresOf(data));
             print(out, backup);
             return "backup " + backup.getFileName();
         });

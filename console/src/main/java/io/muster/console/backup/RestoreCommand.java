@@ -2,10 +2,12 @@ package io.muster.console.backup;
 
 import io.muster.console.command.MusterCommand;
 import io.muster.master.recording.ReplicaFiles;
+import io.muster.node.disk.ErasureFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.MasterMembers;
 import io.muster.operations.progress.ProgressLine;
 import io.muster.replay.backup.BackupDamage;
+import io.muster.replay.backup.BackupManifest;
 import io.muster.replay.backup.RatingFiles;
 import io.muster.replay.backup.S3Location;
 import io.muster.replay.backup.VersionCopies;
@@ -45,7 +47,10 @@ import java.util.Optional;
             " users and instances continue.",
         "",
         "The SQLite databases of the backup become the directory store. A store that exists there is newer, and" +
-            " stays. The same holds for the files in the directory ratings."
+            " stays. The same holds for the files in the directory ratings.",
+        "",
+        "Deletions, bans, revoked credentials and removed messages since the backup stay in force, as far as the" +
+            " directory erasures has them, here or beside the backup."
     },
     exitCodeList = {
         "0:the directories are ready, or the backup can be restored (--dry-run)",
@@ -108,6 +113,10 @@ public final class RestoreCommand implements MusterCommand
 
     @Option(names = "--set-aside", description = "rename existing directories of masters instead of refusing them")
     private boolean isSetAside;
+
+    @Option(names = "--undo-erasures",
+        description = "also undo the deletions, bans, revocations and removed messages since the backup")
+    private boolean isUndoing;
 
     @Option(names = "--dry-run", description = "check and replay everything, and write nothing")
     private boolean isDryRun;
@@ -174,6 +183,16 @@ public final class RestoreCommand implements MusterCommand
             final List<Path> renamed = targets.write((dir) -> write(dir, point, history, files, progress));
             renamed.forEach((dir) -> out.println("Renamed   " + dir));
             targets.directories().forEach((dir) -> out.println("Restored  " + dir));
+            final ErasureFiles erasures = ErasureFiles.in(into);
+            if (ErasureFiles.in(backup.toAbsolutePath().normalize().getParent()).copyTo(erasures))
+            {
+                out.println("Restored  " + erasures.dir());
+            }
+            if (isUndoing)
+            {
+                out.println("Wrote     " +
+                    erasures.undo(Instant.parse(BackupManifest.read(backup).toTime()), Instant.now()));
+            }
             store.ifPresent((target) -> target.write(out));
             if (!storeChoice.isLeftOut)
             {

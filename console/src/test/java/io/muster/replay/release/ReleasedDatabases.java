@@ -43,6 +43,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -79,7 +80,8 @@ final class ReleasedDatabases implements AutoCloseable
             new StoreSettings(storeUrl, DatabasePassword.read("file", passwordFile), 60_000, Long.MAX_VALUE),
             () -> nowMs, new Counters(), System.err::println, Assertions::fail).awaitOpen();
         accounts = new Accounts(new AccountSettings(Settings.of(null,
-            Map.of("accounts.url", accountsUrl.toString(), "accounts.passwordFile", passwordFile))),
+            Map.of("accounts.url", accountsUrl.toString(), "accounts.passwordFile", passwordFile,
+            "accounts.erasureDir", "target/erasures-" + UUID.randomUUID()))),
             store, outbox, EventPublisher.OFF, new Counters(), () -> nowMs, System.err::println)
             .start(Assertions::fail);
         outbox.rules(new ClusterRules(level));

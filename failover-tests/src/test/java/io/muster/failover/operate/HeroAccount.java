@@ -49,6 +49,11 @@ final class HeroAccount
         });
     }
 
+    long id()
+    {
+        return whileLoggedIn((client, player) -> player.account().id());
+    }
+
     long coins()
     {
         return whileLoggedIn((client, player) ->

@@ -6,6 +6,7 @@ import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.disk.FileTrees;
 import io.muster.operations.local.PortBlock;
+import io.muster.replay.backup.BackupFolder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -65,6 +66,7 @@ class S3BackupIT
             server.start("--first-port " + ports.port(0) + " --set server.backupInterval=15s" +
                 " --set server.backupsKept=1 --set server.s3.url=" + URL + " --set server.s3.endpoint=" + relay.url() +
                 " --set server.s3.credentials=s3.keys --set server.s3.recipient=" + keys.getPublic()).awaitReady();
+            final long cheaterId = new HeroAccount(operator).id();
             hero.earnACoin();
 
             Await.until(Operator.COMMAND_S, server::log, () -> server.log().contains("M1240"));
@@ -82,6 +84,13 @@ class S3BackupIT
             operator.run("backup upload data/backups --keep 1 --to " + URL + s3);
             expectOneBackup(store);
 
+            final Path uploaded = new BackupFolder(operator.data().resolve("backups")).newest();
+            server.start("--first-port " + ports.port(0)).awaitReady();
+            operator.run("account ban " + cheaterId + " --reason cheats --yes");
+            operator.run("backup run --to data/backups");
+            server.down();
+            operator.run("backup upload " + uploaded + " --to " + URL + s3);
+
             FileTrees.delete(operator.data());
             final String restored = operator.run("restore " + URL + " --into data --members 0=127.0.0.1:" +
                 ports.port(0) + s3);
@@ -89,6 +98,8 @@ class S3BackupIT
             assertFalse(Files.exists(operator.data().resolve("download.partial")));
             server.start("--first-port " + ports.port(0)).awaitReady();
             assertEquals(1, hero.coins());
+            assertTrue(operator.run("account show " + cheaterId + " --json").contains("BANNED"), server::log);
+            assertTrue(server.log().contains("lacked 1 change"), server::log);
             assertEquals(List.of(), List.copyOf(relay.newHeaders));
 
             writeKeys("wrong");

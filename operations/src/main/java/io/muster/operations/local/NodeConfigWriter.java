@@ -2,6 +2,7 @@ package io.muster.operations.local;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.ErasureFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
@@ -39,7 +40,7 @@ final class NodeConfigWriter
     /** The settings that are written here and may be changed. */
     static final Set<String> DEFAULTS = Set.of("node.mtu", "node.threads", "session.playerHost",
         "session.drainSettle", "session.connectionsMax", "session.addressConnectionsMax", "match.queueDir",
-        "events.file.dir", "store.url", "accounts.url");
+        "events.file.dir", "store.url", "accounts.url", "accounts.erasureDir");
 
     private static final int SECRET_BYTES = 32;
 
@@ -218,6 +219,7 @@ final class NodeConfigWriter
         lines.put("readApi.port", String.valueOf(spec.readApiPort()));
         lines.put("store.url", quoted("sqlite:" + plan.storeFolder().resolve("store.db")));
         lines.put("accounts.url", quoted("sqlite:" + plan.storeFolder().resolve("accounts.db")));
+        lines.put("accounts.erasureDir", quoted(ErasureFiles.in(plan.data()).dir().toString()));
         if (plan.isCapturing())
         {
             lines.put("events.file.dir", quoted(plan.data().resolve("events").toString()));

@@ -1,6 +1,7 @@
 package io.muster.replay.backup;
 
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.ErasureFiles;
 import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -19,6 +20,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -146,6 +148,14 @@ public final class BackupFolder
         {
             return false;
         }
+    }
+
+    /** Updates the copy of the record of erasures, unless another run has the lock. @return true after a change. */
+    public boolean keepErasuresOf(final Path data)
+    {
+        final AtomicBoolean isChanged = new AtomicBoolean();
+        ifUnlocked(() -> isChanged.getAndSet(ErasureFiles.in(data).copyTo(ErasureFiles.in(dir))));
+        return isChanged.get();
     }
 
     /** Deletes what interrupted runs have left. Lock the folder first. */

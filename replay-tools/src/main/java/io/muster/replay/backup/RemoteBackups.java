@@ -4,6 +4,7 @@ import com.exceptionfactory.jagged.PayloadException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.disk.BlockGzip;
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.ErasureFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.platform.FileModes;
@@ -82,8 +83,8 @@ public final class RemoteBackups implements AutoCloseable
     }
 
     /**
-     * Sends the files of a backup that the bucket lacks, and deletes what earlier uploads have left. No other upload of
-     * the same history may run.
+     * Sends the files of a backup and of the erasures beside it that the bucket lacks, and deletes what earlier uploads
+     * have left. No other upload of the same history may run.
      *
      * @param keep number of backups of this history to retain.
      * @throws CodedException BACKUP_DAMAGED if the local backup is damaged.
@@ -96,6 +97,7 @@ public final class RemoteBackups implements AutoCloseable
         {
             throw ErrorCode.OPTION_INVALID.exception(backup + " needs the name that backup run gave it");
         }
+        new RemoteErasures(store, keys).upload(ErasureFiles.in(backup.toAbsolutePath().getParent()));
         final RemoteBackup before = withRecipient(name, manifest, store.list(IS_OURS));
         if (before.objects().containsKey(before.manifestKey()) && !Arrays.equals(
             bytesOf(before.manifestKey(), before.objects()), Files.readAllBytes(backup.resolve(BackupManifest.NAME))))
@@ -351,6 +353,7 @@ public final class RemoteBackups implements AutoCloseable
                     dir.resolve(file.name() + (backup.isCompressed(file, key.get()) ? BlockGzip.SUFFIX : "")));
             }
         }
+        new RemoteErasures(store, keys).download(ErasureFiles.in(parent), out);
         return dir;
     }
 

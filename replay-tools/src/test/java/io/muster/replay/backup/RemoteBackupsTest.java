@@ -86,6 +86,24 @@ class RemoteBackupsTest
     }
 
     @Test
+    void shouldKeepTheLongestCopyOfEachFileOfErasures() throws IOException
+    {
+        final Path backup = make(1, "a", "v");
+        final Path erasures = Files.createDirectory(backup.resolveSibling("erasures"));
+        Files.writeString(erasures.resolve("undone-a.txt"), "");
+        for (final String content : List.of("1\n", "1\n2\n", "1\n"))
+        {
+            Files.writeString(erasures.resolve("accounts-a.txt"), content);
+            remote.upload(backup, 1);
+        }
+
+        final Path copy = remote.download("", dir.resolve("copy")).resolveSibling("erasures");
+
+        assertEquals("1\n2\n", Files.readString(copy.resolve("accounts-a.txt")));
+        assertTrue(Files.exists(copy.resolve("undone-a.txt")));
+    }
+
+    @Test
     void shouldKeepForeignObjectsAndTheBackupsOfOtherHistories() throws IOException
     {
         remote.upload(make(1, "lost", "same"), 1);

@@ -21,7 +21,7 @@ record AccountChanges(
         void apply(AccountRows rows, AccountRow account);
     }
 
-    private record Committed(AccountDifference difference, Runnable emission)
+    private record Committed(AccountDifference difference, Runnable emission, long timeMs)
     {
     }
 
@@ -41,9 +41,10 @@ record AccountChanges(
 
             final AccountDifference difference =
                 new AccountDifference(before, described, rows.get(id), rows.describe(id, clock.time()));
-            return new Committed(difference, events.record(rows, id, difference.events(by)));
+            return new Committed(difference, events.record(rows, id, difference.events(by)), clock.time());
         }).thenApply((committed) ->
         {
+            AccountErasure.of(committed.difference, committed.timeMs).ifPresent(database.erasures::add);
             if (committed.difference.isRenamed())
             {
                 renames.sendAll();

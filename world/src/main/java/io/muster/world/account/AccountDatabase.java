@@ -42,6 +42,8 @@ final class AccountDatabase implements AutoCloseable
     private static final int COUCHBASE_THREADS = 8;
     private static final long CLOSE_WAIT_MS = 1_000;
 
+    final AccountErasures erasures;
+
     private final BlockingQueue<AccountTransaction<?>> reads = new ArrayBlockingQueue<>(WAITING_MAX);
     private final BlockingQueue<AccountTransaction<?>> writes = new ArrayBlockingQueue<>(WAITING_MAX);
     private final List<Thread> threads = new ArrayList<>();
@@ -63,6 +65,7 @@ final class AccountDatabase implements AutoCloseable
     AccountDatabase(final AccountSettings settings, final Counters counters, final Consumer<String> warnings)
     {
         this.warnings = warnings;
+        erasures = new AccountErasures(settings.erasureDir, warnings);
         final DatabaseUrl url = settings.url();
         final DatabasePassword password = new DatabasePassword("accounts.passwordFile", settings.passwordFile);
         isSqlite = url.product() == DatabaseUrl.Product.SQLITE;
@@ -135,6 +138,13 @@ final class AccountDatabase implements AutoCloseable
             final boolean wasAway = isAway;
             final long found = wasAway ? backend.open() : id;
             backend.check();
+            erasures.flush();
+            if (wasAway && found != 0)
+            {
+                // The database may be a restored one, and no request reaches it yet.
+                erasures.applyTo(backend);
+                onDeleted();
+            }
             if (hasDeletedRows.getAndSet(false) && !backend.scrub())
             {
                 hasDeletedRows.set(true);

@@ -5,6 +5,7 @@ import io.muster.node.settings.Settings;
 import io.muster.world.mail.MailSettings;
 import io.muster.world.sql.DatabaseUrl;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -17,6 +18,8 @@ public final class AccountSettings
     private static final long HEAP_RESERVE_BYTES = 96 * MIB;
     /** A block of Argon2 has 1 KiB, and the headers of two objects. */
     private static final long BLOCK_BYTES = 1_088;
+
+    public final Path erasureDir;
 
     final String passwordFile;
     final long tokenLifetimeMs;
@@ -43,6 +46,8 @@ public final class AccountSettings
             url().doubt().ifPresent((doubt) -> settings.warn(ErrorCode.VALUE_DOUBTFUL, "accounts.url", doubt));
         }
         passwordFile = settings.file("accounts.passwordFile", "", "file with the password of that database");
+        erasureDir = Path.of(settings.text("accounts.erasureDir", "data/erasures",
+            "directory of the deletions, bans and revocations that a restore must not undo; nodes may share it"));
         tokenLifetimeMs = TimeUnit.NANOSECONDS.toMillis(settings.durationNs("accounts.tokenLifetime", "720h", "1s",
             "8760h", "time after a login for which its token is valid"));
         hashMemoryKib = (int)(settings.bytes("accounts.hashMemory", "19m", "8k", "1g",

@@ -38,6 +38,12 @@ record PasswordHash(int memoryKib, int iterations, int lanes, byte[] salt, byte[
         return new PasswordHash(memoryKib, iterations, lanes, salt, result);
     }
 
+    /** Returns a hash that no password is known to match. */
+    PasswordHash unmatchable()
+    {
+        return new PasswordHash(memoryKib, iterations, lanes, salt, new byte[tag.length]);
+    }
+
     /** Compares the tags in constant time. */
     boolean matches(final PasswordHash other)
     {

@@ -10,6 +10,7 @@ import io.muster.codecs.world.ChatChannels;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.chat.Chat;
 import io.muster.world.chat.ChatEntry;
+import io.muster.world.chat.RemovedMessages;
 import io.muster.world.chat.StoredMessage;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.ListRange;
@@ -25,11 +26,13 @@ public final class ChatPages
     private static final int DEFAULT_LIMIT = 100;
 
     private final Chat chat;
+    private final RemovedMessages removed;
     private final EventPublisher events;
 
-    public ChatPages(final Chat chat, final EventPublisher events)
+    public ChatPages(final Chat chat, final RemovedMessages removed, final EventPublisher events)
     {
         this.chat = chat;
+        this.removed = removed;
         this.events = events;
     }
 
@@ -65,7 +68,9 @@ public final class ChatPages
         final long channelId = channelOf(arguments);
         final String channel = ChatChannels.text(channelId);
         final long number = arguments.path("number").asLong();
-        final ChatEntry was = await(chat.remove(channelId, number)).entry();
+        final StoredMessage message = await(chat.remove(channelId, number));
+        final ChatEntry was = message.entry();
+        removed.add(System.currentTimeMillis(), channelId, message);
         if (was.kind() == ChatEntryKind.TEXT)
         {
             events.emit(EventType.MESSAGE_REMOVED, "channel/" + channel, channel, number, was.accountId());

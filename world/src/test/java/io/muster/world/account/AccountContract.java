@@ -126,6 +126,23 @@ abstract class AccountContract
     }
 
     @Test
+    void shouldTakeTheChangesOfTheRecordOfErasuresAtAStart()
+    {
+        final Answer ada = expect(NONE, world.signUp("Ada"));
+        final Answer bob = expect(NONE, world.signUp("Bob"));
+        final AccountErasures erasures = new AccountErasures(world.erasures, System.err::println);
+        erasures.add(new AccountErasure(1, ada.accountId(), 3, 0, false, true, List.of()));
+        erasures.add(new AccountErasure(2, bob.accountId(), 1, 0, true, false, List.of()));
+        erasures.add(new AccountErasure(3, 77, 1, 0, true, false, List.of()));
+
+        node.close();
+        node = world.start();
+
+        expect(CREDENTIAL_WRONG, world.password("Ada", PASSWORD));
+        expect(OWNER_DELETED, world.token(bob));
+    }
+
+    @Test
     void shouldReserveTheNameOfAnAccount()
     {
         expect(NONE, world.device("phone", "Straße"));

@@ -13,6 +13,7 @@ import io.muster.codecs.RenameAccountEncoder;
 import io.muster.codecs.ResetStep;
 import io.muster.codecs.UnlinkCredentialEncoder;
 import io.muster.codecs.VerifyEmailEncoder;
+import io.muster.node.disk.FileTrees;
 import io.muster.world.account.AccountNode.Answer;
 import io.muster.world.link.Outbox;
 import io.muster.world.sql.DatabasePassword;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -40,6 +42,7 @@ class AccountFixture implements AutoCloseable
     final AtomicLong nowMs = new AtomicLong(1_800_000_000_000L);
     final MemoryStore store = new MemoryStore(nowMs::get);
 
+    final Path erasures = Path.of(System.getProperty("java.io.tmpdir"), "erasures-" + UUID.randomUUID());
     private final List<AccountNode> nodes = new ArrayList<>();
     private final Map<String, String> database;
 
@@ -63,6 +66,7 @@ class AccountFixture implements AutoCloseable
     AccountNode start(final String... settings)
     {
         final Map<String, String> values = new HashMap<>(database);
+        values.put("accounts.erasureDir", erasures.toString());
         for (int i = 0; i < settings.length; i += 2)
         {
             values.put((settings[i].startsWith("mail.") ? "" : "accounts.") + settings[i], settings[i + 1]);
@@ -220,11 +224,18 @@ class AccountFixture implements AutoCloseable
             new DeleteAccountEncoder().wrapAndApplyHeader(buffer, 0, header).callId(++lastId).limit());
     }
 
-    /** Closes the nodes, and fails if a request has met an unexpected error. */
     @Override
     public void close()
     {
+        stopNodes();
+        FileTrees.delete(erasures);
+    }
+
+    /** Closes the nodes, and fails if a request has met an unexpected error. */
+    void stopNodes()
+    {
         CloseHelper.closeAll(nodes);
         nodes.forEach((node) -> assertEquals(0, node.counters.value("account_errors_total"), node.warnings::toString));
+        nodes.clear();
     }
 }

@@ -1,0 +1,100 @@
+package io.muster.world.account;
+
+import io.muster.codecs.RefusalCode;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * A change of an account that a restore must not undo. It has no personal data, and so no reason of a ban.
+ *
+ * @param keyEpoch   after the change, which orders the revocations of an account; 0 if the change has only unlinked.
+ * @param banUntilMs after the change.
+ * @param unlinked   the ids of credentials.
+ */
+record AccountErasure(
+    long timeMs,
+    long accountId,
+    int keyEpoch,
+    long banUntilMs,
+    boolean isDeletion,
+    boolean hasNewPassword,
+    List<Long> unlinked)
+{
+    static final int FIXED_NUMBERS = 6;
+
+    static Optional<AccountErasure> of(final AccountDifference change, final long nowMs)
+    {
+        final AccountRow after = change.rowAfter();
+        final boolean isRevoked = after.keyEpoch() != change.rowBefore().keyEpoch();
+        final List<Long> unlinked = after.isDeleted() ? List.of() : change.unlinked().map(Credential::id).toList();
+        return Optional.of(new AccountErasure(nowMs, after.id(), isRevoked ? after.keyEpoch() : 0, after.banUntilMs(),
+            change.isDeletion(), change.hasNewPassword(), unlinked)).filter((it) -> isRevoked || !unlinked.isEmpty());
+    }
+
+    static AccountErasure of(final long[] numbers)
+    {
+        return new AccountErasure(numbers[0], numbers[1], (int)numbers[2], numbers[3], numbers[4] != 0,
+            numbers[5] != 0, Arrays.stream(numbers).skip(FIXED_NUMBERS).boxed().toList());
+    }
+
+    long[] toNumbers()
+    {
+        return LongStream.concat(
+            LongStream.of(timeMs, accountId, keyEpoch, banUntilMs, isDeletion ? 1 : 0, hasNewPassword ? 1 : 0),
+            unlinked.stream().mapToLong(Long::longValue)).toArray();
+    }
+
+    /** True if the database certainly has this change. A missing account or credential may also be a later one. */
+    boolean isIn(final AccountRows rows)
+    {
+        final AccountRow account = keyEpoch == 0 ? null : rows.find(accountId);
+        return account != null && account.keyEpoch() >= keyEpoch;
+    }
+
+    /** Makes the change again. @return false if there was nothing to do. */
+    boolean applyTo(final AccountRows rows)
+    {
+        final AccountRow account = rows.findLocked(accountId);
+        if (account == null || account.isDeleted())
+        {
+            return false;
+        }
+
+        final boolean isRevoking = isDeletion || account.keyEpoch() < keyEpoch;
+        if (isRevoking)
+        {
+            rows.set(accountId, "key_epoch", Math.max(account.keyEpoch(), keyEpoch - 1));
+            revoke(rows, rows.get(accountId));
+        }
+        final List<Long> linked = isDeletion ? List.of() :
+            rows.credentials(accountId).stream().map(Credential::id).filter(unlinked::contains).toList();
+        linked.forEach((id) -> rows.removeCredential(accountId, id));
+        if (!linked.isEmpty() && rows.credentials(accountId).stream().noneMatch(Credential::usesPassword))
+        {
+            rows.setPassword(accountId, "");
+        }
+        return isRevoking || !linked.isEmpty();
+    }
+
+    private void revoke(final AccountRows rows, final AccountRow account)
+    {
+        if (isDeletion)
+        {
+            Deletions.begin(rows, account, timeMs);
+            return;
+        }
+        Revocations.record(
+            rows, account, banUntilMs > timeMs ? RefusalCode.ACCOUNT_BANNED : RefusalCode.ACCOUNT_LOGGED_OUT, timeMs);
+        if (banUntilMs != account.banUntilMs())
+        {
+            rows.set(accountId, "ban_reason", "", "ban_until_ms", banUntilMs);
+        }
+        if (hasNewPassword && account.hasPassword())
+        {
+            rows.setPassword(accountId, PasswordHash.parse(account.password()).unmatchable().toPhc());
+        }
+    }
+}

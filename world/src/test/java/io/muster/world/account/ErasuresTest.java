@@ -1,0 +1,198 @@
+package io.muster.world.account;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.node.disk.ErasureFiles;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.world.account.AccountNode.Answer;
+import io.muster.world.link.Outbox;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import static io.muster.codecs.CredentialKind.DEVICE;
+import static io.muster.codecs.RefusalCode.NONE;
+import static io.muster.world.account.AccountFixture.PASSWORD;
+import static io.muster.world.account.AccountFixture.secretOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The database goes back to a copy, and the record of erasures stays. */
+class ErasuresTest
+{
+    private static final String NEW_PASSWORD = "another long password";
+
+    @TempDir
+    private Path directory;
+    private AccountFixture world;
+    private AccountNode node;
+
+    @BeforeEach
+    void start()
+    {
+        world = new AccountFixture(AccountFixture.sqlite(directory));
+        node = world.start();
+    }
+
+    @AfterEach
+    void stop()
+    {
+        world.close();
+    }
+
+    @Test
+    void shouldKeepDeletionsBansAndRevokedCredentials() throws Exception
+    {
+        final List<Answer> players =
+            List.of("Ada", "Bob", "Cid", "Dan", "Eve").stream().map((it) -> ask(NONE, world.signUp(it))).toList();
+        ask(NONE, world.link(players.get(3), DEVICE, "", secretOf("thief")));
+        operator().ban(players.get(4).accountId(), "wrong", 0).join();
+        backUp();
+        ask(NONE, world.delete(players.get(0)));
+        operator().ban(players.get(1).accountId(), "cheats", 0).join();
+        ask(NONE, world.changePassword(players.get(2), PASSWORD, NEW_PASSWORD));
+        ask(NONE, world.unlink(players.get(3), operator().describe(players.get(3).accountId()).join().credentials()
+            .stream().filter((it) -> it.kind() == DEVICE).findFirst().orElseThrow()));
+        operator().unban(players.get(4).accountId()).join();
+
+        restore();
+
+        ask(RefusalCode.OWNER_DELETED, world.token(players.get(0)));
+        assertEquals(AccountState.DELETED, operator().describe(players.get(0).accountId()).join().state());
+        ask(RefusalCode.ACCOUNT_BANNED, world.password("Bob", PASSWORD));
+        assertTrue(node.bans.contains(List.of(players.get(1).accountId(), AccountRow.FOREVER)), node.bans::toString);
+        ask(RefusalCode.CREDENTIAL_WRONG, world.password("Cid", PASSWORD));
+        ask(RefusalCode.TOKEN_EXPIRED, world.token(players.get(2)));
+        ask(RefusalCode.ACCOUNT_UNKNOWN, world.login(DEVICE, false, "", "", secretOf("thief")));
+        ask(NONE, world.token(players.get(3)));
+        ask(NONE, world.password("Eve", PASSWORD));
+    }
+
+    @Test
+    void shouldChangeNothingAtAStartWithoutARestore()
+    {
+        ask(NONE, world.changePassword(ask(NONE, world.signUp("Ada")), PASSWORD, NEW_PASSWORD));
+        final Answer ada = ask(NONE, world.password("Ada", NEW_PASSWORD));
+
+        node = world.start();
+
+        ask(NONE, world.token(ada));
+        ask(NONE, world.password("Ada", NEW_PASSWORD));
+        assertEquals(List.of(), node.warnings);
+    }
+
+    @Test
+    void shouldUndoAPeriodAlsoInLaterRestores() throws Exception
+    {
+        final Answer ada = ask(NONE, world.signUp("Ada"));
+        final Answer bob = ask(NONE, world.signUp("Bob"));
+        backUp();
+        operator().ban(ada.accountId(), "wrong", 0).join();
+        final Instant now = Instant.ofEpochMilli(world.nowMs.get());
+        new ErasureFiles(world.erasures).undo(now, now);
+        world.nowMs.addAndGet(1_000);
+        restore();
+        operator().ban(bob.accountId(), "right", 0).join();
+
+        restore();
+
+        ask(NONE, world.token(ada));
+        ask(RefusalCode.ACCOUNT_BANNED, world.token(bob));
+    }
+
+    @Test
+    void shouldSkipACutLineAndRefuseAMarkWithoutTimes() throws Exception
+    {
+        final Answer ada = ask(NONE, world.signUp("Ada"));
+        backUp();
+        operator().ban(ada.accountId(), "", 0).join();
+        Files.writeString(new ErasureFiles(world.erasures).list("").getFirst(),
+            "\0\0\n1 2?\n" + world.nowMs + " " + ada.accountId() + " 9 0 0 0", StandardOpenOption.APPEND);
+        restore();
+        ask(RefusalCode.ACCOUNT_BANNED, world.token(ada));
+
+        Files.createFile(world.erasures.resolve("undone-yesterday.txt"));
+
+        assertEquals(ErrorCode.CONFIG_MALFORMED, assertThrows(CodedException.class, world::start).error());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 1, 2, 3, 4 })
+    void shouldGiveEachAccountItsLastStateFromAnyCopy(final int seed) throws Exception
+    {
+        final Random random = new Random(seed);
+        final List<Long> ids =
+            IntStream.range(0, 30).mapToObj((i) -> ask(NONE, world.device("phone " + i, "")).accountId()).toList();
+        final AccountOperations other = world.start().accounts.operations();
+        final int copiedAt = random.nextInt(100);
+        for (int step = 0; step < 100; step++)
+        {
+            if (step == copiedAt)
+            {
+                backUp();
+            }
+            final AccountOperations by = random.nextBoolean() ? operator() : other;
+            final long id = ids.get(random.nextInt(ids.size()));
+            world.nowMs.addAndGet(random.nextInt(2));
+            final CompletableFuture<Account> change = switch (random.nextInt(8))
+            {
+                case 0 -> by.delete(id);
+                case 1, 2, 3 -> by.ban(id, "", world.nowMs.get() + 1_000_000);
+                case 4, 5 -> by.unban(id);
+                default -> by.logOut(id);
+            };
+            change.exceptionally((deleted) -> null).join();
+        }
+        final List<Account> before = ids.stream().map((id) -> operator().describe(id).join()).toList();
+
+        restore();
+
+        assertEquals(before, ids.stream().map((id) -> operator().describe(id).join()).toList());
+    }
+
+    private void backUp() throws SQLException
+    {
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("accounts.db")))
+        {
+            connection.createStatement().execute("VACUUM INTO '" + directory.resolve("copy.db") + "'");
+        }
+    }
+
+    private void restore() throws IOException
+    {
+        world.stopNodes();
+        Files.deleteIfExists(directory.resolve("accounts.db-wal"));
+        Files.copy(directory.resolve("copy.db"), directory.resolve("accounts.db"), StandardCopyOption.REPLACE_EXISTING);
+        node = world.start();
+    }
+
+    private AccountOperations operator()
+    {
+        return node.accounts.operations();
+    }
+
+    private Answer ask(final RefusalCode code, final Outbox.Encoding packet)
+    {
+        final Answer answer = node.ask(packet);
+        assertEquals(code, answer.code());
+        return answer;
+    }
+}
