@@ -29,6 +29,8 @@ final class EncryptionStep
     private volatile Encryption own = Encryption.OFF;
     private volatile boolean hasSeenSealed;
     private volatile boolean hasOpened;
+    /** An operator turns encryption off, so the processes must not keep each other sending. */
+    private volatile boolean isSteppingBack;
 
     EncryptionStep(
         final boolean isExposed, final Counters counters, final Runnable loadCipher, final Consumer<String> warnings)
@@ -43,7 +45,7 @@ final class EncryptionStep
 
     Encryption current()
     {
-        return hasOpened ? own.atLeast(Encryption.SEND) : own;
+        return hasOpened && !isSteppingBack ? own.atLeast(Encryption.SEND) : own;
     }
 
     /** Notes a datagram that looks encrypted, but that cannot be read yet. */
@@ -68,6 +70,12 @@ final class EncryptionStep
         {
             warnings.accept(NodeSettings.CLUSTER_KEY_FILE + " has lowered the encryption by several steps, to " +
                 step.word() + "; if its line was lost, restore it");
+        }
+        isSteppingBack = step == Encryption.ACCEPT && (isSteppingBack || ofFile.includes(Encryption.SEND));
+        if (!step.includes(ofFile))
+        {
+            hasOpened = false;
+            hasSeenSealed = false;
         }
         ofFile = step;
         update();
