@@ -39,18 +39,14 @@ import java.util.Optional;
     name = "restore",
     header = "Start a new cluster from a backup.",
     description = {
-        "Replays the backup first, and writes nothing if it is damaged. All masters get the same data. Existing" +
-            " directories are never deleted.",
+        "Replays the backup first, and writes nothing if it is damaged. Never deletes a directory.",
         "",
         "The new cluster has a history of its own: players sign in again, games that were running are over, and" +
             " masters with data of the earlier cluster cannot join it. Settings, operations and the numbering of" +
             " users and instances continue.",
         "",
         "The SQLite databases of the backup become the directory store. A store that exists there is newer, and" +
-            " stays. The same holds for the files in the directory ratings.",
-        "",
-        "Deletions, bans, revoked credentials and removed messages since the backup stay in force, as far as the" +
-            " directory erasures has them, here or beside the backup."
+            " stays. The same holds for the files in the directory ratings."
     },
     exitCodeList = {
         "0:the directories are ready, or the backup can be restored (--dry-run)",
@@ -98,7 +94,7 @@ public final class RestoreCommand implements MusterCommand
     private S3Options s3;
 
     @Option(names = "--into", required = true, paramLabel = "DIRECTORY",
-        description = "receives master-0, master-1 and so on, which become master.dir of the masters")
+        description = "receives master-0, master-1 and so on, each a master.dir")
     private Path into;
 
     @Option(names = "--members", required = true, paramLabel = "LIST",
@@ -114,8 +110,7 @@ public final class RestoreCommand implements MusterCommand
     @Option(names = "--set-aside", description = "rename existing directories of masters instead of refusing them")
     private boolean isSetAside;
 
-    @Option(names = "--undo-erasures",
-        description = "also undo the deletions, bans, revocations and removed messages since the backup")
+    @Option(names = "--undo-erasures", description = "also undo the bans and deletions since the backup")
     private boolean isUndoing;
 
     @Option(names = "--dry-run", description = "check and replay everything, and write nothing")

@@ -63,7 +63,7 @@ public record ErasureFiles(Path dir)
                 if (!Files.exists(copy) || Files.size(copy) < Files.size(file))
                 {
                     DurableFiles.createDirectories(other.dir);
-                    DurableFiles.write(copy, (out) -> Files.copy(file, out));
+                    DurableFiles.write(copy, Files.readAllBytes(file));
                     hasCopied = true;
                 }
             }

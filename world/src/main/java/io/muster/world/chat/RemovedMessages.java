@@ -2,6 +2,7 @@ package io.muster.world.chat;
 
 import io.muster.codecs.ChatEntryKind;
 import io.muster.codecs.RefusalCode;
+import io.muster.node.Await;
 import io.muster.world.erasure.ErasureRecord;
 import io.muster.world.link.ReadRefusal;
 
@@ -22,7 +23,7 @@ public final class RemovedMessages implements AutoCloseable
 
     private final ErasureRecord record;
     private final Chat chat;
-    private Thread thread;
+    private volatile boolean isClosed;
 
     public RemovedMessages(final Path dir, final Chat chat, final Consumer<String> warnings)
     {
@@ -46,26 +47,13 @@ public final class RemovedMessages implements AutoCloseable
         final List<long[]> recent = new ArrayList<>();
         record.read((entries) ->
             entries.stream().filter((it) -> nowMs - it[3] <= Chat.LONG.keptMs()).forEach(recent::add));
-        final CompletableFuture<Void> done = new CompletableFuture<>();
-        thread = Thread.ofPlatform().name("removed-messages").daemon().start(() ->
+        return CompletableFuture.runAsync(() -> recent.forEach((entry) ->
         {
-            try
+            while (!isClosed && !(isAccepted.getAsBoolean() && remove(entry[1], entry[2], entry[3])))
             {
-                for (final long[] entry : recent)
-                {
-                    while (!isAccepted.getAsBoolean() || !remove(entry[1], entry[2], entry[3]))
-                    {
-                        Thread.sleep(RETRY_MS);
-                    }
-                }
-                done.complete(null);
+                Await.within(RETRY_MS, () -> isClosed);
             }
-            catch (final InterruptedException closed)
-            {
-                done.cancel(false);
-            }
-        });
-        return done;
+        }), Thread.ofPlatform().name("removed-messages").daemon()::start);
     }
 
     /** Returns false if the store is away. */
@@ -82,9 +70,6 @@ public final class RemovedMessages implements AutoCloseable
     public void close()
     {
         record.flush();
-        if (thread != null)
-        {
-            thread.interrupt();
-        }
+        isClosed = true;
     }
 }
