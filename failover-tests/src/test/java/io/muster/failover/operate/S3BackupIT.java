@@ -98,7 +98,7 @@ class S3BackupIT
             assertFalse(Files.exists(operator.data().resolve("download.partial")));
             server.start("--first-port " + ports.port(0)).awaitReady();
             assertEquals(1, hero.coins());
-            assertTrue(operator.run("account show " + cheaterId + " --json").contains("BANNED"), server::log);
+            assertTrue(operator.run("account show " + cheaterId + " --json").contains("\"banned\""), server::log);
             assertTrue(server.log().contains("lacked 1 change"), server::log);
             assertEquals(List.of(), List.copyOf(relay.newHeaders));
 
