@@ -225,7 +225,7 @@ class LibrariesIT
 
     private void useLibraries(final String logging) throws IOException
     {
-        final String libraries = List.of(logging, "org.dyn4j:dyn4j:5.0.2", "org.yaml:snakeyaml:2.4",
+        final String libraries = List.of(logging, "org.dyn4j:dyn4j:6.0.0", "org.yaml:snakeyaml:2.4",
             "com.fasterxml.jackson.core:jackson-databind:2.18.2").stream().map((it) -> it.replaceAll("(.*):(.*):(.*)",
             "<dependency><groupId>$1</groupId><artifactId>$2</artifactId><version>$3</version></dependency>"))
             .collect(Collectors.joining());
