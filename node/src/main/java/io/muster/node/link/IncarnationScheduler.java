@@ -36,6 +36,7 @@ final class IncarnationScheduler
     private long dueNs;
     private boolean isIdInUse;
     private long idInUseNs;
+    private int otherSilentMs;
     private CodedException failure;
 
     IncarnationScheduler(final long startMs, final long backOffMaxNs)
@@ -106,6 +107,7 @@ final class IncarnationScheduler
     /**
      * The other process may have crashed just before. It runs if the master has received a batch of it since our first
      * attempt. A starved server counts only a part of the silence, so attempts count from the end of the starvation.
+     * The log also leaves out an outage of the master, so a silence that keeps growing proves nothing.
      */
     private void onIdInUse(final long nowNs, final LinkRefusedDecoder refusal, final boolean isStarved)
     {
@@ -114,7 +116,9 @@ final class IncarnationScheduler
             isIdInUse = true;
             idInUseNs = nowNs;
         }
-        if (nowNs - idInUseNs - TimeUnit.MILLISECONDS.toNanos(refusal.otherSilentMs()) > IN_FLIGHT_NS)
+        final boolean wasHeard = refusal.otherSilentMs() <= otherSilentMs;
+        otherSilentMs = refusal.otherSilentMs();
+        if (wasHeard && nowNs - idInUseNs - TimeUnit.MILLISECONDS.toNanos(otherSilentMs) > IN_FLIGHT_NS)
         {
             failure = ErrorCode.NODE_ID_TAKEN.exception("node.id = " + refusal.nodeId() +
                 " belongs to another running process, which started at " +

@@ -51,11 +51,23 @@ class IncarnationSchedulerTest
         refuse(0, 400);
         refuse(1_000, 100);
         incarnations.checkAccepted();
-        refuse(2_000, 400);
+        refuse(2_000, 100);
 
         final String error = assertThrows(CodedException.class, incarnations::checkAccepted).getMessage();
         assertTrue(error.startsWith("M0161 node.id = 7 ") && error.contains("1970-01-01T00:16:40Z") &&
             error.contains("10.0.0.9:4000"), error);
+    }
+
+    @Test
+    void shouldNotMistakeAnOutageOfTheMasterForAnotherProcess()
+    {
+        refuse(0, 300);
+        refuse(4_000, 400);
+        refuse(4_500, 900);
+        incarnations.checkAccepted();
+
+        refuse(5_000, 200);
+        assertThrows(CodedException.class, incarnations::checkAccepted);
     }
 
     @Test
