@@ -29,7 +29,6 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 /** The contract of accounts on the mock of Couchbase, and what is special there. */
 @Tag("databases")
-@Tag("clusterless")
 class CouchbaseAccountsIT extends AccountContract
 {
     private MockBucket bucket;
@@ -139,14 +138,15 @@ class CouchbaseAccountsIT extends AccountContract
         final MemcachedServer failed = bucket.serverOf("muster:accounts");
 
         failed.shutdown();
+        node.sweep();
 
         for (final AccountNode.Answer login : logins)
         {
             final boolean isAway = bucket.serverOf(AccountDocument.keyOf(login.accountId())) == failed;
             expect(isAway ? RefusalCode.ACCOUNTS_AWAY : RefusalCode.NONE, world.token(login));
-            node.sweep();
+            // An outage ends after ten seconds without a failure, so it is certain only just after one.
+            assertTrue(!isAway || node.counters.value("accounts_away") == 1);
         }
-        assertEquals(1, node.counters.value("accounts_away"));
         failed.startup();
         Await.until(60, () -> "all accounts are back",
             () -> logins.stream().allMatch((login) -> node.ask(world.token(login)).code() == RefusalCode.NONE));

@@ -24,7 +24,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 @Tag("databases")
-@Tag("clusterless")
 class PostgresAccountsIT extends SqlAccountContract
 {
     private static LocalPostgres postgres;
