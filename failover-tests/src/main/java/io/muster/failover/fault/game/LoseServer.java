@@ -1,6 +1,7 @@
 package io.muster.failover.fault.game;
 
 import io.muster.bots.PlayerSimulation;
+import io.muster.bots.PlayerSimulationSettings;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.disk.ExpectedDiskErrors;
 import io.muster.failover.fault.environment.FaultRequirement;
@@ -14,6 +15,7 @@ import io.muster.operations.local.ProcessKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** Takes a whole server away while players earn coins, and starts it again. Its games must resume. */
@@ -21,6 +23,8 @@ public final class LoseServer implements StoreFault
 {
     /** Longer than the grace time of a player, which must not run meanwhile. */
     private static final long STOPPED_MS = 17_000;
+    /** Players wait through the stop and the start, which take over a minute on a busy machine. */
+    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(4);
     private static final long FULL_MS = 5_000;
     private static final long LEFT_MAX = 1 << 20;
     private static final Set<FaultRequirement> OWN_DISK =
@@ -133,6 +137,13 @@ public final class LoseServer implements StoreFault
     public void prepare(final ClusterPlan plan)
     {
         plan.with(ProcessKind.GAME, "game.durable", isDurable ? String.join(",", PlayerSimulation.KNOWN_GAMES) : "");
+    }
+
+    @Override
+    public void preparePlayers(final PlayerSimulationSettings players)
+    {
+        StoreFault.super.preparePlayers(players);
+        players.timeoutNs = PATIENCE_NS;
     }
 
     @Override
