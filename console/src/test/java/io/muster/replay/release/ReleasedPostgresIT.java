@@ -18,7 +18,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Opens the dump of a PostgreSQL database in which a release kept its store and its accounts. */
 @Tag("databases")
-@Tag("clusterless")
 class ReleasedPostgresIT
 {
     @ParameterizedTest

@@ -36,7 +36,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Copies the two shards and the accounts that killed nodes of 25af58f2 have left to a real PostgreSQL. */
 @Tag("databases")
-@Tag("clusterless")
 class StoreCopyIT
 {
     private static final int MANY = 150_000;

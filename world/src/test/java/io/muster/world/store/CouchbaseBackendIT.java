@@ -49,7 +49,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The behaviour of the store that is special to Couchbase, on the mock. */
 @Tag("databases")
-@Tag("clusterless")
 class CouchbaseBackendIT
 {
     private static final long OWNER = 7;

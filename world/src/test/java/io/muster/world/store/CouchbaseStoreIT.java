@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The contract of the store, on the mock of Couchbase. */
 @Tag("databases")
-@Tag("clusterless")
 class CouchbaseStoreIT extends StoreContract
 {
     private MockBucket bucket;

@@ -19,7 +19,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** The contract of the store, through PgBouncer in transaction mode and with a URL that does not mention it. */
 @Tag("databases")
-@Tag("clusterless")
 class PgBouncerStoreIT extends SqlStoreContract
 {
     private LocalPostgres postgres;

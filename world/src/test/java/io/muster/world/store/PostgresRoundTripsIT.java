@@ -29,7 +29,6 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 /** Statements that travel to PostgreSQL together. */
 @Tag("databases")
-@Tag("clusterless")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PostgresRoundTripsIT
 {

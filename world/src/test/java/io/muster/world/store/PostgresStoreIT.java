@@ -28,7 +28,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("databases")
-@Tag("clusterless")
 class PostgresStoreIT extends SqlStoreContract
 {
     private LocalPostgres postgres;
