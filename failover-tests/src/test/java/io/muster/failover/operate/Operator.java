@@ -54,8 +54,8 @@ public record Operator(Path folder)
         "master.leaderTimeout=3s", "master.canvassTimeout=6s", "master.diskStall=30s", "master.lease=30s",
         "master.sessionTimeout=30s", "master.startTimeout=30s", "link.newLeaderTimeout=10s", "queries.timeout=10s",
         "session.heartbeat=10s");
-    private static final Pattern NOTICE =
-        Pattern.compile("(?m)^( *\\d+ s  |\\S+ op-\\d+ waits: |Restarted during |No reply since ).*\\R");
+    private static final Pattern NOTICE = Pattern.compile(
+        "(?m)^( *\\d+ s  |\\S+ op-\\d+ waits: |Restarted during |No reply since |(up|down)loading ).*\\R");
     /** The names of simulated players follow from their seed, so each group of them needs another seed. */
     private static final AtomicLong SEEDS = new AtomicLong(Long.getLong("seed", 1));
     private static final int PLAYERS = 20;
