@@ -105,7 +105,8 @@ public record ClassCache(Path directory)
                 "-cp", String.join(File.pathSeparator, program.entries(true))));
             final Process dump =
                 Preflight.start(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()));
-            if (dump.onExit().join().exitValue() != 0)
+            // The future of the exit needs a thread of the common pool, all of which may be waiting here.
+            if (dump.waitFor() != 0)
             {
                 Files.deleteIfExists(draft);
                 throw new IOException(Files.readAllLines(log).stream().reduce("", (earlier, last) -> last));
@@ -116,6 +117,11 @@ public record ClassCache(Path directory)
         catch (final IOException | UncheckedIOException ex)
         {
             throw new CodedException(ErrorCode.FILE_UNWRITABLE, "cannot create " + file(program) + ": " + ex);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", ex);
         }
     }
 
