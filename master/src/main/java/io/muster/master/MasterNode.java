@@ -182,7 +182,13 @@ public final class MasterNode implements Node
             startup.copyIfOld(restored);
         }
         final MasterService service = new MasterService(settings, masterCounters, probes.onRecovered(restored),
-            operatorQueries, replica.elections(), MasterNode::warn, onFailure);
+            operatorQueries, replica.elections(), MasterNode::warn, (failure) ->
+            {
+                if (!replica.isPartOfStop(failure))
+                {
+                    onFailure.onError(failure);
+                }
+            });
         operatorQueries.onQuery(replica::wake);
         replica.acceptNodesIf(() -> masterCounters.featureLevel.get() >= FeatureLevel.FLOOR);
         replica.join(service, service::timerNs, service::nextTickMs, operatorQueries::hasNext, service::silenceMaxMs);

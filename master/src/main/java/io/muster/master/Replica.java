@@ -13,6 +13,7 @@ import io.aeron.cluster.ConsensusModuleVersion;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.client.ClusterEvent;
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusterTerminationException;
 import io.aeron.cluster.service.ClusteredService;
@@ -43,6 +44,7 @@ import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -345,13 +347,20 @@ public final class Replica implements AutoCloseable
         }
     }
 
-    /** The service or the module that waits for the other one throws this exception when the other is closed. */
+    /** True for the exceptions of the service or the module that waits for, or writes to, the closed other one. */
+    boolean isPartOfStop(final Throwable thrown)
+    {
+        final Throwable cause = thrown instanceof AgentTerminationException ? thrown.getCause() : thrown;
+        return isClosing && (thrown instanceof ClusterTerminationException ||
+            cause instanceof ClusterException && cause.getMessage().endsWith("publication is not connected"));
+    }
+
     private void onClusterError(final Throwable thrown)
     {
         // Aeron warns at each restart of a single master, which has not counted its own position yet.
         final boolean isOwnQuorum = settings.peerIds().length == 0 && thrown instanceof ClusterEvent &&
             thrown.getMessage().matches(".*quorum position went backwards.* quorumPosition=0");
-        if (!isOwnQuorum && !(isClosing && thrown instanceof ClusterTerminationException))
+        if (!isOwnQuorum && !isPartOfStop(thrown))
         {
             repeatedErrors.before(onError).onError(TruncationWatch.escalate(thrown));
         }
