@@ -52,7 +52,8 @@ class DebuggerIT
                 }
                 ann.page.locator("#leave").waitFor();
                 holdAMove(ann);
-                stepThroughACall(ann, EventRequest.SUSPEND_ALL, "claimDaily", "#shop button", "30");
+                // The move may have picked up a coin.
+                stepThroughACall(ann, EventRequest.SUSPEND_ALL, "claimDaily", "#shop button", "3\\d coins");
                 stepThroughACall(ann, EventRequest.SUSPEND_EVENT_THREAD, "buy", "#shop button + button", "2 cap");
 
                 new Operator(folder).run("account grant Ann coins=1000 --reason test --data my-game/.muster");
