@@ -303,7 +303,8 @@ final class Follower
         }
         context.host.failures().onError(ErrorCode.STANDBY_DIFFERS.exception("the standby of instance " + instanceId +
             " of the game " + primary.gameType() + " differs from its primary since tick " + divergedTick + ": " +
-            (difference == null ? "the outputs or the seats differ, but not the snapshots" :
+            (failure() != null ? "the copy has failed: " + LogText.lineOf(failure()) :
+            difference == null ? "the outputs or the seats differ, but not the snapshots" :
             LogText.lineOf(difference))));
         return RefusalCode.STANDBY_DIVERGED;
     }

@@ -119,6 +119,8 @@ public final class PoisonInput implements StoreFault
         final List<String> lines = new ArrayList<>(LoseGameNode.killed().expectedLogLines());
         lines.addAll(List.of("muster: .*instance \\d+ of poison ended .*", "\\s+(at|\\.\\.\\.) .*",
             ".*(StepStopped|ExitCall): .*", "muster: (M0117|M0860) .*",
+            // The heap of the standby's node may be full before that of the primary's.
+            "muster: M1100 .* of the game poison .*: the copy has failed: \\S+StepStopped: .*",
             "muster: worker \\d+ is no longer stuck", "muster: game-worker-\\d+ does not stop and is abandoned"));
         return lines;
     }
