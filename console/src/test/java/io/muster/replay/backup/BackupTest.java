@@ -5,6 +5,7 @@ import io.muster.master.engine.Engine;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.match.rating.Rating;
 import io.muster.match.rating.RatingFile;
+import io.muster.node.disk.ErasureFiles;
 import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -244,6 +245,27 @@ class BackupTest
             assertEquals(6, StoreSnapshotTest.coinsIn(entries.filter((it) -> it.toString().contains("/store.before-"))
                 .findFirst().orElseThrow().resolve("store.db")));
         }
+    }
+
+    @Test
+    void shouldBringTheErasuresBackAndUndoThoseSinceTheBackupOnlyOnRequest() throws IOException
+    {
+        final long backupMs = Instant.parse(BackupManifest.read(withStore).toTime()).toEpochMilli();
+        final Path beside = Files.createDirectory(withStore.resolveSibling(ErasureFiles.NAME));
+        Files.writeString(beside.resolve("accounts-a.txt"), "1\n");
+        final int status = restore(withStore);
+        FileTrees.delete(beside);
+        final ErasureFiles erasures = ErasureFiles.in(dir);
+
+        assertEquals(0, status, err::toString);
+        assertEquals("1\n", Files.readString(erasures.dir().resolve("accounts-a.txt")));
+        assertFalse(erasures.undoneTimes().test(backupMs));
+
+        final long beforeMs = System.currentTimeMillis();
+        assertEquals(0, restore(withStore, "--set-aside", "--replace-store", "--undo-erasures"), err::toString);
+        assertEquals(List.of(false, true, true, false),
+            Stream.of(backupMs - 1_000, backupMs, beforeMs, System.currentTimeMillis() + 1_000)
+                .map(erasures.undoneTimes()::test).toList());
     }
 
     @Test
