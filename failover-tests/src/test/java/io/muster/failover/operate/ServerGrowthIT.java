@@ -76,7 +76,7 @@ class ServerGrowthIT
         joinAGameNode(operator);
         final LocalNode follower = operator.follower();
         operator.promote(follower, "promote " + follower + " --timeout 2m --yes");
-        operator.run("backup run --to backups");
+        operator.run("backup run --to backups --without-store");
 
         final int leader = operator.cluster().awaitLeader().spec().number();
         three.get(leader).kill();
