@@ -250,7 +250,7 @@ class BackupTest
     @Test
     void shouldBringTheErasuresBackAndUndoThoseSinceTheBackupOnlyOnRequest() throws IOException
     {
-        final long backupMs = Instant.parse(BackupManifest.read(withStore).toTime()).toEpochMilli();
+        final Instant end = Instant.parse(BackupManifest.read(withStore).toTime());
         final Path beside = Files.createDirectory(withStore.resolveSibling(ErasureFiles.NAME));
         Files.writeString(beside.resolve("accounts-a.txt"), "1\n");
         final int status = restore(withStore);
@@ -259,13 +259,11 @@ class BackupTest
 
         assertEquals(0, status, err::toString);
         assertEquals("1\n", Files.readString(erasures.dir().resolve("accounts-a.txt")));
-        assertFalse(erasures.undoneTimes().test(backupMs));
+        assertEquals(List.of(), erasures.list("undone-"));
 
-        final long beforeMs = System.currentTimeMillis();
         assertEquals(0, restore(withStore, "--set-aside", "--replace-store", "--undo-erasures"), err::toString);
-        assertEquals(List.of(false, true, true, false),
-            Stream.of(backupMs - 1_000, backupMs, beforeMs, System.currentTimeMillis() + 1_000)
-                .map(erasures.undoneTimes()::test).toList());
+        // The generated log has times of its own, so the end of the period may precede its beginning.
+        assertEquals(1, erasures.list("undone-" + BackupFolder.NAME.format(end) + "-to-").size());
     }
 
     @Test
