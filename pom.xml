@@ -136,7 +136,7 @@
         <maven.shade.version>3.6.2</maven.shade.version>
         <checkstyle.version>14.6.0</checkstyle.version>
         <!-- A commit all of whose files pass Checkstyle. Move it on when the linter gets slow: see checks/pom.xml. -->
-        <lint.since>47cfbd522</lint.since>
+        <lint.since>d3ed076b8</lint.since>
 
         <!--
             The only definition of the flags that every JVM of Muster needs. Tests get them by argLine below; ./muster and

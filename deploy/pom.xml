@@ -13,7 +13,6 @@
 
     <properties>
         <maven.install.skip>true</maven.install.skip>
-        <test.processes>2</test.processes>
     </properties>
 
     <dependencies>

@@ -12,7 +12,8 @@
     <name>Muster node: what every process is made of</name>
 
     <properties>
-        <test.processes>2</test.processes>
+        <!-- The longest tests wait for timers of processes and of key files. -->
+        <test.processes>4</test.processes>
     </properties>
 
     <dependencies>

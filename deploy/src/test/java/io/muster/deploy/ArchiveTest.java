@@ -13,9 +13,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -49,6 +47,7 @@ class ArchiveTest
     @Test
     void shouldListExactlyItsJarsInTheBillOfMaterials() throws Exception
     {
+        Execution.assumeInstalled("openssl");
         final Map<String, String> listed = new TreeMap<>();
         for (final JsonNode component : new ObjectMapper().readTree(Archive.text("sbom.cdx.json")).get("components"))
         {
@@ -60,8 +59,9 @@ class ArchiveTest
         {
             for (final Path jar : files.filter((file) -> file.toString().endsWith(".jar")).toList())
             {
-                final byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar));
-                packed.put(HexFormat.of().formatHex(hash), NodeProgram.artifacts(jar.toString()).first());
+                // Without the optimizing compiler, the JDK takes many times as long.
+                final String hash = Execution.of("openssl", "sha256", "-r", jar.toString()).requireSuccess();
+                packed.put(hash.split(" ")[0], NodeProgram.artifacts(jar.toString()).first());
             }
         }
 

@@ -9,7 +9,6 @@ import org.junit.platform.suite.api.ConfigurationParameter;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
-import java.io.IOException;
 import java.util.Comparator;
 
 /**
@@ -38,7 +37,7 @@ final class SharedClusterTest
     }
 
     @BeforeSuite
-    static void startBuilds() throws IOException
+    static void startBuilds()
     {
         SdksTest.startBuilds();
     }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -24,8 +25,9 @@ public final class ScenarioRun
     private static final Pattern VARIABLE = Pattern.compile("\\$([a-z]+)(\\.[a-z]+)?");
     private static final Pattern CHECKED = Pattern.compile("(.*) ([=~-])> ?(.*)");
     private static final AtomicInteger NAMES = new AtomicInteger(100);
+    private static final long REPEAT_MS_MIN = 10;
     /** Stays below the rates that a session node allows. */
-    private static final long REPEAT_MS = 100;
+    private static final long REPEAT_MS_MAX = 100;
 
     private final Map<String, String> variables = new HashMap<>();
     private final Driver driver;
@@ -72,10 +74,11 @@ public final class ScenarioRun
 
     private static void repeat(final Supplier<String> text, final BooleanSupplier isReached)
     {
+        final AtomicLong pauseMs = new AtomicLong(REPEAT_MS_MIN);
         Await.until(Integer.getInteger("muster.stepS", Operator.COMMAND_S), text, () ->
         {
             final boolean isDone = isReached.getAsBoolean();
-            Await.delay(isDone ? 0 : REPEAT_MS);
+            Await.delay(isDone ? 0 : pauseMs.getAndUpdate((ms) -> Math.min(2 * ms, REPEAT_MS_MAX)));
             return isDone;
         });
     }

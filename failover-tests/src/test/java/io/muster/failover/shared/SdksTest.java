@@ -20,9 +20,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -37,21 +39,40 @@ public class SdksTest
     /** Both formats, with views and without. {@code DeclarationsIT} has more, and the large games. */
     private static final List<Integer> SEEDS = List.of(2, 3, 5);
 
+    private static CompletableFuture<Sdks> builds;
     private static Path folder;
     private static Path declaredJar;
     private static Sdks sdks;
     private List<Driver> drivers = List.of();
 
-    /** Starts the builds, unless they run. The suite calls this first, and runs this class last. */
-    @BeforeAll
-    public static void startBuilds() throws IOException
+    /** Starts the builds, unless they run. The suite calls this before its cluster starts, and runs this class last. */
+    public static void startBuilds()
     {
-        if (sdks == null)
+        if (builds == null)
+        {
+            builds = CompletableFuture.supplyAsync(SdksTest::build, (task) -> new Thread(task, "sdks").start());
+        }
+    }
+
+    @BeforeAll
+    static void awaitTheStart()
+    {
+        startBuilds();
+        sdks = builds.join();
+    }
+
+    private static Sdks build()
+    {
+        try
         {
             folder = Files.createTempDirectory("muster-sdks-");
             declaredJar = TavernJar.writeDeclaredTo(folder, SEEDS, writeSamples());
             final List<Path> jars = List.of(TavernJar.writeTo(folder), declaredJar);
-            sdks = new Sdks(true, folder, new Operator(folder), jars, "npm", "dotnet");
+            return new Sdks(true, folder, new Operator(folder), jars, "npm", "dotnet");
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
         }
     }
 
