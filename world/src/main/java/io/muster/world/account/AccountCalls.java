@@ -8,6 +8,7 @@ import org.agrona.concurrent.EpochClock;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -190,7 +191,21 @@ final class AccountCalls
 
     CompletableFuture<Account> endToken(final Caller call, final byte[] token)
     {
-        return change(call, (rows, account) -> rows.endToken(account.id(), Digests.sha256(token)));
+        final byte[] hash = Digests.sha256(token);
+        final AtomicBoolean wasValid = new AtomicBoolean();
+
+        return change(call, (rows, account) ->
+        {
+            final AccountRows.TokenRow row = rows.token(account.id(), hash);
+            wasValid.set(row != null && row.expiresMs() > clock.time());
+            rows.endToken(account.id(), hash);
+        }).whenComplete((account, error) ->
+        {
+            if (error == null && wasValid.get())
+            {
+                database.erasures.addLogout(clock.time(), account.id(), hash);
+            }
+        });
     }
 
     CompletableFuture<Account> logOutEverywhere(final Caller call)

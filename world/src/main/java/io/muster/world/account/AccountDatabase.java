@@ -304,6 +304,7 @@ final class AccountDatabase implements AutoCloseable
         }
         Stream.concat(reads.stream(), writes.stream())
             .forEach((transaction) -> transaction.fail(new AccountRefusal(RefusalCode.ACCOUNTS_AWAY)));
+        erasures.flush();
         backend.close();
     }
 }

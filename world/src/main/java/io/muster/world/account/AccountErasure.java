@@ -2,6 +2,7 @@ package io.muster.world.account;
 
 import io.muster.codecs.RefusalCode;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +11,9 @@ import java.util.stream.LongStream;
 /**
  * A change of an account that a restore must not undo. It has no personal data, and so no reason of a ban.
  *
- * @param keyEpoch   after the change, which orders the revocations of an account; 0 if the change has only unlinked.
+ * @param keyEpoch   after the change, which orders the revocations of an account; 0 if it has revoked nothing.
  * @param banUntilMs after the change.
+ * @param endedToken the tag of a token that a logout has ended, or 0.
  * @param unlinked   the ids of credentials.
  */
 record AccountErasure(
@@ -21,9 +23,10 @@ record AccountErasure(
     long banUntilMs,
     boolean isDeletion,
     boolean hasNewPassword,
+    long endedToken,
     List<Long> unlinked)
 {
-    static final int FIXED_NUMBERS = 6;
+    static final int FIXED_NUMBERS = 7;
 
     static Optional<AccountErasure> of(final AccountDifference change, final long nowMs)
     {
@@ -31,25 +34,42 @@ record AccountErasure(
         final boolean isRevoked = after.keyEpoch() != change.rowBefore().keyEpoch();
         final List<Long> unlinked = after.isDeleted() ? List.of() : change.unlinked().map(Credential::id).toList();
         return Optional.of(new AccountErasure(nowMs, after.id(), isRevoked ? after.keyEpoch() : 0, after.banUntilMs(),
-            change.isDeletion(), change.hasNewPassword(), unlinked)).filter((it) -> isRevoked || !unlinked.isEmpty());
+            change.isDeletion(), change.hasNewPassword(), 0, unlinked))
+            .filter((it) -> isRevoked || !unlinked.isEmpty());
     }
 
     static AccountErasure of(final long[] numbers)
     {
         return new AccountErasure(numbers[0], numbers[1], (int)numbers[2], numbers[3], numbers[4] != 0,
-            numbers[5] != 0, Arrays.stream(numbers).skip(FIXED_NUMBERS).boxed().toList());
+            numbers[5] != 0, numbers[6], Arrays.stream(numbers).skip(FIXED_NUMBERS).boxed().toList());
+    }
+
+    /** Returns a part of the hash, since another token may get the same number after a restore. */
+    static long tagOf(final byte[] tokenHash)
+    {
+        return ByteBuffer.wrap(tokenHash).getLong();
+    }
+
+    private Optional<AccountRows.TokenRow> tokenIn(final AccountRows rows)
+    {
+        return rows.tokens(accountId).stream().filter((it) -> tagOf(it.hash()) == endedToken).findFirst();
     }
 
     long[] toNumbers()
     {
         return LongStream.concat(
-            LongStream.of(timeMs, accountId, keyEpoch, banUntilMs, isDeletion ? 1 : 0, hasNewPassword ? 1 : 0),
+            LongStream.of(timeMs, accountId, keyEpoch, banUntilMs, isDeletion ? 1 : 0, hasNewPassword ? 1 : 0,
+                endedToken),
             unlinked.stream().mapToLong(Long::longValue)).toArray();
     }
 
     /** True if the database certainly has this change. A missing account or credential may also be a later one. */
     boolean isIn(final AccountRows rows)
     {
+        if (endedToken != 0)
+        {
+            return tokenIn(rows).filter((it) -> it.expiresMs() == 0).isPresent();
+        }
         final AccountRow account = keyEpoch == 0 ? null : rows.find(accountId);
         return account != null && account.keyEpoch() >= keyEpoch;
     }
@@ -61,6 +81,12 @@ record AccountErasure(
         if (account == null || account.isDeleted())
         {
             return false;
+        }
+        if (endedToken != 0)
+        {
+            final Optional<AccountRows.TokenRow> valid = tokenIn(rows).filter((it) -> it.expiresMs() != 0);
+            valid.ifPresent((it) -> rows.endToken(accountId, it.hash()));
+            return valid.isPresent();
         }
 
         final boolean isRevoking = isDeletion || account.keyEpoch() < keyEpoch;

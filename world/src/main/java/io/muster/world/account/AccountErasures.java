@@ -36,6 +36,14 @@ final class AccountErasures
         record.append(erasure.toNumbers());
     }
 
+    /** Records the committed logout of one device, by the next {@link #flush}. */
+    void addLogout(final long timeMs, final long accountId, final byte[] tokenHash)
+    {
+        record.appendLater(
+            new AccountErasure(timeMs, accountId, 0, 0, false, false, AccountErasure.tagOf(tokenHash), List.of())
+                .toNumbers());
+    }
+
     void flush()
     {
         record.flush();

@@ -60,8 +60,14 @@ public final class ErasureRecord
     /** Writes an entry to the disk. If that fails, the entry waits for the next call or {@link #flush}. */
     public synchronized void append(final long... entry)
     {
-        unwritten.append(LongStream.of(entry).mapToObj(Long::toString).collect(Collectors.joining(" ", "", "\n")));
+        appendLater(entry);
         flush();
+    }
+
+    /** Keeps an entry for the next write, so that frequent entries share a sync. */
+    public synchronized void appendLater(final long... entry)
+    {
+        unwritten.append(LongStream.of(entry).mapToObj(Long::toString).collect(Collectors.joining(" ", "", "\n")));
     }
 
     /** Writes the entries that wait. */

@@ -87,6 +87,23 @@ class ErasuresTest
     }
 
     @Test
+    void shouldKeepTheLogoutOfOneDeviceAndRecordItOnce() throws Exception
+    {
+        final Answer lost = ask(NONE, world.signUp("Ada"));
+        final Answer own = ask(NONE, world.password("Ada", PASSWORD));
+        backUp();
+
+        ask(NONE, world.endToken(lost, lost.token()));
+        ask(NONE, world.endToken(own, lost.token()));
+        ask(NONE, world.endToken(own, "invented"));
+        restore();
+
+        ask(RefusalCode.TOKEN_EXPIRED, world.token(lost));
+        ask(NONE, world.token(own));
+        assertEquals(1, Files.readAllLines(new ErasureFiles(world.erasures).list("").getFirst()).size());
+    }
+
+    @Test
     void shouldChangeNothingAtAStartWithoutARestore()
     {
         ask(NONE, world.changePassword(ask(NONE, world.signUp("Ada")), PASSWORD, NEW_PASSWORD));
@@ -125,7 +142,7 @@ class ErasuresTest
         backUp();
         operator().ban(ada.accountId(), "", 0).join();
         Files.writeString(new ErasureFiles(world.erasures).list("").getFirst(),
-            "\0\0\n1 2?\n" + world.nowMs + " " + ada.accountId() + " 9 0 0 0", StandardOpenOption.APPEND);
+            "\0\0\n1 2?\n" + world.nowMs + " " + ada.accountId() + " 9 0 0 0 0", StandardOpenOption.APPEND);
         restore();
         ask(RefusalCode.ACCOUNT_BANNED, world.token(ada));
 
