@@ -42,7 +42,7 @@ spec:
             - name: backup
               image: muster
               command: [/opt/muster/muster-backup]
-              args: [--state, /var/lib/muster, --to, /var/lib/muster/backups, --keep, "48"]
+              args: [--state, /var/lib/muster, --to, /var/lib/muster/backups, --keep, "48", --without-ratings]
               envFrom:
                 - configMapRef: { name: muster }
               # The backup replays the log, so it has the JVM flags and the memory of a master.

@@ -62,8 +62,11 @@ final class BackupRunCommand implements Callable<Integer>
     private boolean isWithoutStore;
 
     @Option(names = "--ratings", paramLabel = "FILE",
-        description = "match.ratingFile of a match node (default without --config: those in the data directory)")
+        description = "match.ratingFile of a match node (default: the files in ratings, beside the databases)")
     private Path ratingFile;
+
+    @Option(names = "--without-ratings", description = "succeed without the ratings of visitors")
+    private boolean isWithoutRatings;
 
     @Option(names = "--compress", description = "store the log, the databases and the ratings as gzip files")
     private boolean isCompressed;
@@ -77,15 +80,16 @@ final class BackupRunCommand implements Callable<Integer>
         final PrintWriter out = spec.commandLine().getOut();
         final Path settingsFile = cluster.settingsFile();
         final StoreFiles store = storeDir != null ? namedStore() : cluster.data().map(StoreFiles::in).orElse(null);
-        final RatingFiles ratings =
-            ratingFile != null ? namedRatings() : cluster.data().map(RatingFiles::in).orElse(RatingFiles.NONE);
+        final Optional<Path> besideStore =
+            Optional.ofNullable(storeDir).map((it) -> it.toAbsolutePath().normalize().getParent());
+        final RatingFiles ratings = ratingFile != null ? namedRatings() :
+            cluster.data().or(() -> besideStore).map(RatingFiles::in).orElse(RatingFiles.NONE);
         cluster.run(OperationKind.BACKUP, (phase) ->
         {
             final Path backup = new BackupRun(settingsFile, backups.folder(), store, ratings,
                 spec.root().version()[0], phase.andThen(this::printPhase)).compressed(isCompressed)
-                .needingDatabases(!isWithoutStore).run();
-            Optional.ofNullable(storeDir).map((it) -> it.toAbsolutePath().normalize().getParent()).or(cluster::data)
-                .ifPresent((data) -> backups.folder().keepErasuresOf(data));
+                .needingDatabases(!isWithoutStore).needingRatings(!isWithoutRatings).run();
+            besideStore.or(cluster::data).ifPresent((data) -> backups.folder().keepErasuresOf(data));
             print(out, backup);
             return "backup " + backup.getFileName();
         });

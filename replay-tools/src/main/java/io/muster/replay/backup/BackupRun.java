@@ -2,6 +2,7 @@ package io.muster.replay.backup;
 
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.master.ReplicaCopier;
+import io.muster.master.engine.match.ResultLog;
 import io.muster.master.engine.world.StoreDirectory;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.Await;
@@ -46,6 +47,7 @@ public final class BackupRun
 
     private boolean isCompressed;
     private boolean needsDatabases = true;
+    private boolean needsRatings = true;
 
     /** @param store null for a backup of the masters only. */
     public BackupRun(
@@ -79,6 +81,13 @@ public final class BackupRun
         return this;
     }
 
+    /** By default a backup fails if a restore would lose ratings of visitors. */
+    public BackupRun needingRatings(final boolean areNeeded)
+    {
+        needsRatings = areNeeded;
+        return this;
+    }
+
     /**
      * Makes a backup of the masters.
      *
@@ -97,8 +106,8 @@ public final class BackupRun
      *
      * @return its directory.
      * @throws CodedException BACKUP_RUNNING, NOBODY_LEADS, BACKUP_SPACE_SHORT, REPLICAS_DIFFER, COPY_STALLED,
-     *                        STORE_NOT_COPIED, RATINGS_UNUSABLE. Then nothing is left, and earlier backups are
-     *                        unchanged.
+     *                        STORE_NOT_COPIED, RATINGS_NOT_COPIED, RATINGS_UNUSABLE. Then nothing is left, and earlier
+     *                        backups are unchanged.
      */
     public Path run()
     {
@@ -223,7 +232,7 @@ public final class BackupRun
             // To the end of the log, so that every entry is known to be readable.
         }
         copyStore(partial, StoreDirectory.databaseIds(replay.engine().tables()));
-        ratings.copyInto(partial);
+        copyRatings(partial, ResultLog.needsRatingFile(replay.engine().tables()));
         VersionCopies.add(partial, replay.engine().versions().names(), masters, progress);
         if (isCompressed)
         {
@@ -267,6 +276,20 @@ public final class BackupRun
             }
             progress.accept("the store or the accounts need a backup of their own");
         }
+    }
+
+    /** @param isFileNeeded false if the copied masters have all results of visitors. */
+    void copyRatings(final Path partial, final boolean isFileNeeded) throws IOException
+    {
+        if (isFileNeeded && ratings.files().isEmpty())
+        {
+            if (needsRatings)
+            {
+                throw ErrorCode.RATINGS_NOT_COPIED.exception("the backup would lack the ratings of visitors");
+            }
+            progress.accept("the ratings of visitors need a backup of their own");
+        }
+        ratings.copyInto(partial);
     }
 
     /** Compresses one file after the other, and returns the size of all files. */

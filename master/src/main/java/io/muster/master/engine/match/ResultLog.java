@@ -18,14 +18,16 @@ import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
+import io.muster.master.engine.table.Tables;
 
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 
 /**
  * The latest ranks of players, numbered without gaps. Every match node applies them in this order, so all have the same
  * ratings, and one that was down catches up.
  */
-final class ResultLog
+public final class ResultLog
 {
     /** Rows of results. Beyond it the oldest is dropped, and a match node that has not read it counts a gap. */
     private static final int RECORDS_MAX = 65_536;
@@ -139,6 +141,16 @@ final class ResultLog
     void on(final Node from, final ReadResultsDecoder command)
     {
         outboxes.send(from, encode(Math.max(oldestSeq(), Math.min(command.afterSeq(), table.nextId() - 1) + 1)));
+    }
+
+    /** True if visitors are rated, and the results no longer reach back far enough to compute their ratings again. */
+    public static boolean needsRatingFile(final Tables tables)
+    {
+        final Table results = tables.get(tables.indexOf(RESULTS.templateId()));
+        final long oldestSeq = results.nextId() - results.slab().count();
+
+        return oldestSeq > 1 && LongStream.range(oldestSeq, results.nextId())
+            .anyMatch((seq) -> results.slab().get(results.find(seq), ACCOUNT) <= 0);
     }
 
     private long oldestSeq()

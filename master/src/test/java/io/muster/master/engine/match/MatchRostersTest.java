@@ -17,6 +17,7 @@ import io.muster.codecs.PlaceMatchEncoder;
 import io.muster.codecs.PutQueueEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportResultEncoder;
+import io.muster.codecs.ResultRecordDecoder;
 import io.muster.codecs.ResultsDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.TicketChangedDecoder;
@@ -25,6 +26,8 @@ import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.match.PlayerAttributes;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
+import io.muster.master.engine.table.Table;
+import io.muster.master.engine.table.Tables;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The players of a matched instance with three seats. The rating key of each user is its id. */
 class MatchRostersTest
@@ -150,6 +155,20 @@ class MatchRostersTest
 
         assertEquals(List.of(-1L, 2L, 3L), published());
         assertEquals(List.of("1: 1 of 3 replaced", "2: 2 of 3", "3: 1 of 3"), report(Map.of()));
+    }
+
+    @Test
+    void shouldNeedAFileOfRatingsOnceAResultIsDropped()
+    {
+        startAtLevel(7);
+        report(Map.of());
+        final Tables tables = log.engine().tables();
+        final Table results = tables.get(tables.indexOf(ResultRecordDecoder.TEMPLATE_ID));
+        assertFalse(ResultLog.needsRatingFile(tables));
+
+        results.remove(results.find(1));
+
+        assertTrue(ResultLog.needsRatingFile(tables));
     }
 
     @Test
