@@ -30,6 +30,7 @@ import io.muster.world.asset.ReportingStore;
 import io.muster.world.chat.RemovedMessages;
 import io.muster.world.link.AeronWorldBackend;
 import io.muster.world.link.Outbox;
+import io.muster.world.moderation.RecordedMutes;
 import io.muster.world.operator.AccountPages;
 import io.muster.world.operator.AssetPages;
 import io.muster.world.operator.ChatPages;
@@ -155,8 +156,9 @@ public final class WorldNode implements Node
         new ExportPage(accounts.operations(), outbox.queries(), features.guildOperations(),
             features.leaderboards().reader(), features.leaderboards().seasons().parked(), features.reports(),
             features.debts(), store).addTo(commands);
-        new ModerationPages(accounts.messages().profiles(), features.mutes(), features.reports(), features.chat())
-            .addTo(commands);
+        new ModerationPages(accounts.messages().profiles(), features.mutes(),
+            resources.add(new RecordedMutes(accountSettings.erasureDir, WorldNode::warn)), features.reports(),
+            features.chat()).addTo(commands);
         new GuildPages(features.guildOperations(), store, accounts.messages().profiles()).addTo(commands);
         new DocumentPages(reporting, features.collections()).addTo(commands);
         new ServicePages(features.services(), accounts.operations(), reporting).addTo(commands);

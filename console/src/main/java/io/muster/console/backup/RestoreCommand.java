@@ -12,6 +12,7 @@ import io.muster.replay.backup.RatingFiles;
 import io.muster.replay.backup.S3Location;
 import io.muster.replay.backup.VersionCopies;
 import io.muster.replay.log.LogDirectory;
+import io.muster.replay.restore.LaterMutes;
 import io.muster.replay.restore.NewHistory;
 import io.muster.replay.restore.ReplicaWriter;
 import io.muster.replay.restore.RestorePoint;
@@ -110,7 +111,7 @@ public final class RestoreCommand implements MusterCommand
     @Option(names = "--set-aside", description = "rename existing directories of masters instead of refusing them")
     private boolean isSetAside;
 
-    @Option(names = "--undo-erasures", description = "also undo the bans and deletions since the backup")
+    @Option(names = "--undo-erasures", description = "also undo the bans, mutes and deletions since the backup")
     private boolean isUndoing;
 
     @Option(names = "--dry-run", description = "check and replay everything, and write nothing")
@@ -174,15 +175,19 @@ public final class RestoreCommand implements MusterCommand
                 out.println("Nothing was written.");
                 return 0;
             }
-            final NewHistory history = NewHistory.begin(point, files.log());
-            final List<Path> renamed = targets.write((dir) -> write(dir, point, history, files, progress));
-            renamed.forEach((dir) -> out.println("Renamed   " + dir));
-            targets.directories().forEach((dir) -> out.println("Restored  " + dir));
             final ErasureFiles erasures = ErasureFiles.in(into);
             if (ErasureFiles.in(backup.toAbsolutePath().normalize().getParent()).copyTo(erasures))
             {
                 out.println("Restored  " + erasures.dir());
             }
+            if (!isUndoing)
+            {
+                LaterMutes.apply(erasures, point, out);
+            }
+            final NewHistory history = NewHistory.begin(point, files.log());
+            final List<Path> renamed = targets.write((dir) -> write(dir, point, history, files, progress));
+            renamed.forEach((dir) -> out.println("Renamed   " + dir));
+            targets.directories().forEach((dir) -> out.println("Restored  " + dir));
             if (isUndoing)
             {
                 out.println("Wrote     " +

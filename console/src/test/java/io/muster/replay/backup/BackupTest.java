@@ -1,5 +1,6 @@
 package io.muster.replay.backup;
 
+import io.muster.codecs.world.ChatChannels;
 import io.muster.console.Muster;
 import io.muster.master.engine.Engine;
 import io.muster.master.recording.ReplicaFiles;
@@ -12,6 +13,8 @@ import io.muster.node.error.ErrorCode;
 import io.muster.replay.bench.GeneratedLog;
 import io.muster.replay.log.LogReader;
 import io.muster.replay.state.ReplayedMaster;
+import io.muster.world.moderation.RecordedMutes;
+import io.muster.world.moderation.RecordedMutes.MuteChange;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -267,6 +270,39 @@ class BackupTest
     }
 
     @Test
+    void shouldRepeatTheMutesSinceTheBackupUnlessTheyAreUndone()
+    {
+        final long endMs = Instant.parse(BackupManifest.read(withStore).toTime()).toEpochMilli();
+        final long guild = ChatChannels.parse("guild:7");
+        try (RecordedMutes first = new RecordedMutes(ErasureFiles.in(dir).dir(), Assertions::fail);
+            RecordedMutes second = new RecordedMutes(ErasureFiles.in(dir).dir(), Assertions::fail))
+        {
+            first.add(new MuteChange(endMs - 1, 1, 0, 0, false));
+            first.add(new MuteChange(endMs + 1, 2, guild, 0, false));
+            first.add(new MuteChange(endMs + 2, 2, 0, endMs + 3, false));
+            first.add(new MuteChange(endMs + 4, 3, 0, 0, false));
+            second.add(new MuteChange(endMs + 5, 3, 0, 0, true));
+            second.add(new MuteChange(endMs + 6, 4, 0, 0, true));
+            first.add(new MuteChange(endMs + 7, 4, 0, Long.MAX_VALUE - 1, false));
+        }
+
+        assertEquals(0, restore(withStore), err::toString);
+        assertEquals(List.of(2L, 4L), restoredMutesIn(guild));
+
+        assertEquals(0, restore(withStore, "--set-aside", "--undo-erasures"), err::toString);
+        assertEquals(List.of(), restoredMutesIn(guild));
+    }
+
+    private List<Long> restoredMutesIn(final long channelId)
+    {
+        try (ReplayedMaster master =
+            new ReplayedMaster(ReplicaFiles.open(dir.resolve("master-0")), UnaryOperator.identity()))
+        {
+            return Stream.of(1L, 2L, 3L, 4L).filter((id) -> master.engine().mutes().silences(id, channelId)).toList();
+        }
+    }
+
+    @Test
     void shouldRestoreOnlyTheMastersOfABackupWithADamagedStore() throws IOException
     {
         flip(withStore.resolve("store/store.db"), 40_000);
@@ -293,6 +329,20 @@ class BackupTest
         assertTrue(lines.toString().contains("a backup of their own"), lines::toString);
         assertEquals(ErrorCode.STORE_NOT_COPIED,
             assertThrows(CodedException.class, () -> run.copyStore(dir.resolve("other"), List.of(8L, 9L))).error());
+    }
+
+    @Test
+    void shouldRefuseToLackRatingsThatTheMastersCannotReplace() throws IOException
+    {
+        final List<String> lines = new ArrayList<>();
+        final BackupRun run = new BackupRun(
+            folder.resolve("master.conf"), new BackupFolder(dir), null, RatingFiles.NONE, "test", lines::add);
+
+        run.copyRatings(dir, false);
+        assertEquals(ErrorCode.RATINGS_NOT_COPIED,
+            assertThrows(CodedException.class, () -> run.copyRatings(dir, true)).error());
+        run.needingRatings(false).copyRatings(dir, true);
+        assertEquals(List.of("the ratings of visitors need a backup of their own"), lines);
     }
 
     @Test

@@ -127,6 +127,7 @@ public final class Engine
     private final LeaderChange leaderChange;
     private final QueryHandler answers;
     private final NodeView nodes;
+    private final Mutes mutes;
     private final Parties parties;
     private final Areas areas;
     private final Deployments deployments;
@@ -157,7 +158,7 @@ public final class Engine
         final Feed feed = new Feed(directories, store, events, clock);
         final Placement placement = new Placement(directories, operations, feed::hasRoomForResults);
         final StreamEvents stream = new StreamEvents(directories, events.outboxes(), feed);
-        final Mutes mutes = new Mutes(directories, events, feed, clock);
+        mutes = new Mutes(directories, events, feed, clock);
         final SeatAssigner seats = new SeatAssigner(directories, operations, events, features, clock, store::nextFence);
         final Suspensions suspensions = new Suspensions(directories, events.outboxes(), seats, clock);
         final Standbys standbys = new Standbys(directories, operations, events, seats, suspensions, clock);
@@ -488,6 +489,12 @@ public final class Engine
         {
             table.restoreNextId(table.nextId() + IDS_SKIPPED);
         }
+    }
+
+    /** Returns the mutes, which a restore brings up to date. */
+    public Mutes mutes()
+    {
+        return mutes;
     }
 
     /** Returns a view of the change of the leader that operators have requested. */

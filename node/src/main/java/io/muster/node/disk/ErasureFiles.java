@@ -24,7 +24,7 @@ public record ErasureFiles(Path dir)
 {
     /** The name of the directory, among the data of a server and beside its backups. */
     public static final String NAME = "erasures";
-    public static final String FILE_FORM = "(accounts|messages|undone)-[\\w-]+\\.txt";
+    public static final String FILE_FORM = "(accounts|messages|mutes|undone)-[\\w-]+\\.txt";
 
     private static final String UNDONE = "undone-";
     private static final String TO = "-to-";

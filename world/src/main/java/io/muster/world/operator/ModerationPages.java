@@ -13,6 +13,8 @@ import io.muster.world.account.AccountOperations;
 import io.muster.world.chat.Chat;
 import io.muster.world.chat.ChatEntry;
 import io.muster.world.moderation.MuteCommands;
+import io.muster.world.moderation.RecordedMutes;
+import io.muster.world.moderation.RecordedMutes.MuteChange;
 import io.muster.world.moderation.ReportQueue;
 import io.muster.world.profile.Profiles;
 
@@ -40,14 +42,20 @@ public final class ModerationPages
 
     private final Profiles profiles;
     private final MuteCommands mutes;
+    private final RecordedMutes recorded;
     private final ReportQueue reports;
     private final Chat chat;
 
     public ModerationPages(
-        final Profiles profiles, final MuteCommands mutes, final ReportQueue reports, final Chat chat)
+        final Profiles profiles,
+        final MuteCommands mutes,
+        final RecordedMutes recorded,
+        final ReportQueue reports,
+        final Chat chat)
     {
         this.profiles = profiles;
         this.mutes = mutes;
+        this.recorded = recorded;
         this.reports = reports;
         this.chat = chat;
     }
@@ -89,16 +97,22 @@ public final class ModerationPages
         }
         final String channel = bytesOf(given) <= NameStringEncoder.lengthMaxValue() &&
             given.chars().noneMatch(Character::isISOControl) ? given : ChatChannels.text(channelId);
-        changedBy(mutes.mute(livingId(arguments), channelId, channel, arguments.path("untilMs").asLong(), reason));
+        final long id = livingId(arguments);
+        final long untilMs = arguments.path("untilMs").asLong();
+        changedBy(mutes.mute(id, channelId, channel, untilMs, reason));
+        recorded.add(new MuteChange(System.currentTimeMillis(), id, channelId, untilMs, false));
 
-        return resultOf("muted").put("id", arguments.path("id").asLong());
+        return resultOf("muted").put("id", id);
     }
 
     private ObjectNode unmute(final JsonNode arguments)
     {
-        final int lifted = changedBy(mutes.unmute(livingId(arguments), channelOf(arguments)));
-        return resultOf(lifted == 0 ? "not muted" : "unmuted").put("id", arguments.path("id").asLong())
-            .put("lifted", lifted);
+        final long id = livingId(arguments);
+        final long channelId = channelOf(arguments);
+        final int lifted = changedBy(mutes.unmute(id, channelId));
+        // Also without a change, since this may be the repeat of a request whose reply was lost.
+        recorded.add(new MuteChange(System.currentTimeMillis(), id, channelId, 0, true));
+        return resultOf(lifted == 0 ? "not muted" : "unmuted").put("id", id).put("lifted", lifted);
     }
 
     /** The key of the request identifies the message, so a repeat on another node stores nothing. */

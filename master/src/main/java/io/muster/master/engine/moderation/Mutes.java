@@ -125,7 +125,8 @@ public final class Mutes implements Feature
             {
                 table.remove(known);
             }
-            announce(add(command), true);
+            command.wrapChannelName(channel);
+            announce(add(command.accountId(), command.channelId(), clock.timestampMs(), command.untilMs()), true);
         }
         reply(from, command.commandId(), code, changes ? 1 : 0);
     }
@@ -153,20 +154,58 @@ public final class Mutes implements Feature
         return feed.hasRoom(1, FEED_BYTES_MAX) ? RefusalCode.NONE : RefusalCode.FEED_FULL;
     }
 
-    private int add(final MuteAccountDecoder command)
+    private int add(final long accountId, final long channelId, final long sinceMs, final long untilMs)
     {
         final int mute = table.allocate();
         slab.put(mute, ID, table.takeId());
-        slab.put(mute, ACCOUNT, command.accountId());
-        slab.put(mute, CHANNEL_ID, command.channelId());
-        slab.put(mute, SINCE_MS, clock.timestampMs());
-        slab.put(mute, UNTIL_MS, command.untilMs());
+        slab.put(mute, ACCOUNT, accountId);
+        slab.put(mute, CHANNEL_ID, channelId);
+        slab.put(mute, SINCE_MS, sinceMs);
+        slab.put(mute, UNTIL_MS, untilMs);
         slab.putText(mute, REASON, givenReason, 0, givenReason.capacity());
-        command.wrapChannelName(channel);
         slab.putText(mute, CHANNEL, channel, 0, channel.capacity());
         table.link(mute);
 
         return mute;
+    }
+
+    /**
+     * Makes a mute again that a backup lacks, before the restored cluster starts. No entry of a log does this. A mute
+     * that exists gets the new end, and keeps its reason.
+     *
+     * @return false if there is no room for the mute.
+     */
+    public boolean restore(
+        final long accountId, final long channelId, final byte[] channelName, final long sinceMs, final long untilMs)
+    {
+        final int known = find(accountId, channelId);
+        if (known != Slab.NONE)
+        {
+            table.put(known, UNTIL_MS, untilMs);
+            return true;
+        }
+        if (!table.isInLevel() || slab.isFull() || byAccount.count(accountId) >= OF_ACCOUNT_MAX)
+        {
+            return false;
+        }
+        givenReason.wrap(channelName, 0, 0);
+        channel.wrap(channelName);
+        add(accountId, channelId, sinceMs, untilMs);
+
+        return true;
+    }
+
+    /** As {@link #restore}, for the end of one mute, or of all mutes of an account. */
+    public void restoreLifting(final long accountId, final long channelId, final boolean isOfAll)
+    {
+        if (isOfAll)
+        {
+            onAccountDeleted(accountId);
+        }
+        else if (find(accountId, channelId) != Slab.NONE)
+        {
+            table.remove(find(accountId, channelId));
+        }
     }
 
     /** Lifts the account's mute in one channel, or all of its mutes. */

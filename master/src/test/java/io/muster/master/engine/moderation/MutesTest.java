@@ -2,6 +2,7 @@ package io.muster.master.engine.moderation;
 
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.MuteAccountEncoder;
+import io.muster.codecs.MutesAppliedDecoder;
 import io.muster.codecs.UnmuteAccountEncoder;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
@@ -98,6 +99,33 @@ class MutesTest
 
         assertEquals(List.of("MutesApplied 0 MUTES_FULL"), mute(1, LOBBY, 0, "new"));
         assertEquals(List.of("MutesApplied 1 NONE"), mute(1, 0, 0, "replaced"));
+    }
+
+    @Test
+    void shouldRestoreMutesAndLiftingsAndKeepTheKnownReasons()
+    {
+        log.raiseFeatureLevel(FeatureLevel.NEWEST);
+        world.receive(MutesAppliedDecoder.TEMPLATE_ID, (buffer, offset) -> offset);
+        LongStream.range(0, 3).forEach((channel) -> mute(ANN, channel, 0, "why" + channel));
+        mute(ANN + 1, 0, 0, "other");
+        mute(ANN + 1, LOBBY, 0, "other");
+        final Mutes mutes = log.engine().mutes();
+
+        mutes.restoreLifting(ANN, 0, false);
+        mutes.restoreLifting(ANN + 1, 0, true);
+        assertTrue(mutes.restore(ANN, 1, new byte[0], 4, 9));
+        assertTrue(mutes.restore(ANN, LOBBY, new byte[]{ 'x' }, 4, 0));
+
+        assertEquals(List.of("", "why1", "why2"), reasons().stream().sorted().toList());
+        assertEquals(List.of(false, false, true, true),
+            LongStream.of(0, 1, 2, LOBBY).mapToObj(this::isMuted).toList());
+        assertEquals(Mutes.OF_ACCOUNT_MAX - 3,
+            LongStream.range(10, 40).filter((channel) -> mutes.restore(ANN, channel, new byte[0], 4, 0)).count());
+    }
+
+    private boolean isMuted(final long channelId)
+    {
+        return log.engine().mutes().silences(ANN, channelId);
     }
 
     private List<String> mute(final long accountId, final long channelId, final long untilMs, final String reason)
