@@ -2,11 +2,13 @@ package io.muster.world.couchbase;
 
 import com.couchbase.client.core.msg.kv.DurabilityLevel;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Endpoint;
 import io.muster.world.sql.DatabaseUrl;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
  * The parts of {@code couchbase://HOSTS/BUCKET?user=USER&durability=LEVEL&collection=SCOPE.COLLECTION}.
@@ -53,8 +55,18 @@ record CouchbaseUrl(
         {
             throw ErrorCode.DATABASE_URL_INVALID.exception(url + ": collection must have the form SCOPE.COLLECTION");
         }
-        return new CouchbaseUrl(parts[0].substring(0, slash) + others, parts[0].substring(slash + 1),
+        return new CouchbaseUrl(withTls(parts[0].substring(0, slash), others.toString()), parts[0].substring(slash + 1),
             collection.split("\\.")[0], collection.split("\\.")[1], user, durability);
+    }
+
+    /** Servers on other machines get TLS, unless a parameter turns it off. */
+    private static String withTls(final String schemeAndHosts, final String parameters)
+    {
+        final String hosts = schemeAndHosts.split("//")[1];
+        final boolean mayBePlain = parameters.matches(".*[?&]security\\.enableTls=false(&.*)?") ||
+            Stream.of(hosts.split("[,;]")).allMatch((host) -> Endpoint.isLoopback(host.split("=", -1)[0]));
+
+        return (mayBePlain ? schemeAndHosts : "couchbases://" + hosts) + parameters;
     }
 
     private static String decode(final DatabaseUrl url, final String value)
