@@ -2,7 +2,6 @@ package io.muster.node.status;
 
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.key.PageKey;
-import io.muster.node.machine.Preflight;
 import io.muster.node.settings.StatusSettings;
 import io.muster.node.status.HttpCaller.HttpReply;
 import io.muster.node.status.HttpPageServer.PageReply;
@@ -209,7 +208,11 @@ class EncryptedPagesTest
         final Counters counters = new Counters();
         counters.counter("link_feature_level", "").set(level);
         DurableFiles.writeSecret(folder.resolve("token"), token.value());
-        final int port = Preflight.resolveUdpPort(HOST, 0);
+        final int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(HOST)))
+        {
+            port = free.getLocalPort();
+        }
         final PageKey own = key("own", NEW + OLD);
         try (StatusPage page = new StatusPage(
             new StatusSettings(HOST, port, folder.resolve("token").toString(), own), counters, () -> true))
