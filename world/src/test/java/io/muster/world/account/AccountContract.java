@@ -131,9 +131,9 @@ abstract class AccountContract
         final Answer ada = expect(NONE, world.signUp("Ada"));
         final Answer bob = expect(NONE, world.signUp("Bob"));
         final AccountErasures erasures = new AccountErasures(world.erasures, System.err::println);
-        erasures.add(new AccountErasure(1, ada.accountId(), 3, 0, false, true, List.of()));
-        erasures.add(new AccountErasure(2, bob.accountId(), 1, 0, true, false, List.of()));
-        erasures.add(new AccountErasure(3, 77, 1, 0, true, false, List.of()));
+        erasures.add(new AccountErasure(1, ada.accountId(), 3, 0, false, true, 0, List.of()));
+        erasures.add(new AccountErasure(2, bob.accountId(), 1, 0, true, false, 0, List.of()));
+        erasures.add(new AccountErasure(3, 77, 1, 0, true, false, 0, List.of()));
 
         node.close();
         node = world.start();
