@@ -1492,11 +1492,12 @@
         <field name="clusterId" id="12" type="int64" sinceVersion="3" description="For the key of the user, as is the next field"/>
         <field name="keyGeneration" id="13" type="int64" sinceVersion="3"/>
         <field name="ticketEpoch" id="14" type="int64" sinceVersion="4" description="Tickets with a lower eventSeq have ended"/>
-        <field name="ratingKey" id="15" type="int64" sinceVersion="4" description="Identifies the ratings of a visitor; 0 for an account"/>
+        <field name="ratingKey" id="15" type="int64" sinceVersion="4" description="The key of the name of a visitor; 0 for an account"/>
         <field name="matchId" id="16" type="int64" sinceVersion="4" description="The match whose seat the user waits for, or 0"/>
         <field name="accountId" id="17" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
         <field name="keyEpoch" id="18" type="int32" sinceVersion="5" description="Of the account's latest login; 0 for a visitor"/>
         <field name="keepsTicket" id="100" type="BooleanType" sinceVersion="7" description="As in SeatGranted"/>
+        <field name="clientTag" id="101" type="uint16" sinceVersion="8" description="Tells apart the visitors that have had the same ratingKey: from 1 to 65534, by the clientId. 0 for an account"/>
     </sbe:message>
     <sbe:message name="UserRefused" id="81" semanticType="master>session" description="The login or resume was refused">
         <field name="connectionId" id="1" type="int64"/>
@@ -2263,6 +2264,7 @@
         <field name="isRouted" id="10" type="BooleanType" description="The receiver was chosen by a point from TicketUpdate, not by a guess"/>
         <field name="isGuest" id="11" type="BooleanType" description="A copy for a range other than its own"/>
         <field name="accountId" id="15" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
+        <field name="clientTag" id="31" type="uint16" sinceVersion="8" description="From UserEntered"/>
         <group name="party" id="12" dimensionType="partyGroup">
             <field name="userId" id="13" type="int64"/>
         </group>
@@ -2387,6 +2389,7 @@
         <field name="ruleTeam" id="9" type="uint8"/>
         <field name="accountId" id="12" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
         <field name="isFormer" id="13" type="BooleanType" sinceVersion="5" description="TRUE for a player that has left or was declined, and must not be filled in again. These messages come first, and players does not count them"/>
+        <field name="clientTag" id="14" type="uint16" sinceVersion="8" description="As in UserEntered; 0 if the player has got its seat before level 8"/>
         <data name="region" id="10" type="nameString"/>
         <data name="attributes" id="11" type="attributesMessage"/>
     </sbe:message>
@@ -2421,6 +2424,7 @@
             <field name="resultId" id="12" type="int64" sinceVersion="5" description="Equal in all rows of a result, and higher than that of every earlier result, also after a restore; 0 if no row has an account"/>
             <field name="isReplaced" id="13" type="BooleanType" sinceVersion="5" description="TRUE if a later row of the result has the seat of this player"/>
             <field name="hasOwnRank" id="14" type="BooleanType" sinceVersion="5" description="TRUE if the player has left and the game has ranked the player itself, so that the rank of its team does not apply"/>
+            <field name="clientTag" id="15" type="uint16" sinceVersion="8" description="As in BackfillSeat"/>
         </group>
     </sbe:message>
     <sbe:message name="QueueRecord" id="240" semanticType="master>master" sinceVersion="4" description="A queue. Its definition and its QueueChanged are in BytesRecords">
@@ -2455,7 +2459,7 @@
         <field name="team" id="6" type="uint8"/>
         <field name="ruleTeam" id="7" type="uint8"/>
         <field name="hasLeft" id="8" type="uint8"/>
-        <field name="reserved" id="9" type="int32" description="From version 5: 1 if ratingKey is the id of an account"/>
+        <field name="reserved" id="9" type="int32" description="From version 5: 1 if ratingKey is the id of an account. From version 8: the last two bytes are the clientTag"/>
     </sbe:message>
     <sbe:message name="ResultRecord" id="244" semanticType="master>master" sinceVersion="4" description="A row of Results">
         <field name="resultSeq" id="1" type="int64"/>
@@ -2465,7 +2469,7 @@
         <field name="rank" id="5" type="uint8"/>
         <field name="playersLeft" id="6" type="uint8"/>
         <field name="players" id="7" type="uint8"/>
-        <field name="reserved" id="8" type="int32" description="From version 5: the first byte is isReplaced of Results, and the second is hasOwnRank"/>
+        <field name="reserved" id="8" type="int32" description="From version 5: the first byte is isReplaced of Results, and the second is hasOwnRank. From version 8: the last two bytes are the clientTag"/>
         <field name="accountId" id="9" type="int64" sinceVersion="5" description="As in Results"/>
         <field name="resultId" id="10" type="int64" sinceVersion="5" description="As in Results"/>
     </sbe:message>

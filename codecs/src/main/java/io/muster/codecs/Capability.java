@@ -50,7 +50,9 @@ public enum Capability
     ENGINE_SERVERS(7),
 
     /** The safe rules of the master for every cluster and every game, and the newest rules for every new instance. */
-    ONE_BEHAVIOUR(8);
+    ONE_BEHAVIOUR(8),
+    /** Ratings that belong to one visitor, and not to each that takes its name. */
+    CLIENT_TAGS(8);
 
     private final int level;
 

@@ -103,26 +103,62 @@ class RatingTest
             final RatingBook book = new RatingBook(store, WengLin.RankingModel.PLACKETT_LUCE);
             book.on(new ResultsDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()));
 
-            assertEquals(mean, book.of(1, 1).mean(), 0.1);
-            assertEquals(1_337.7, book.of(1, 2).mean(), 0.1);
-            assertEquals(1_662.3, book.of(1, 3).mean(), 0.1);
+            assertEquals(mean, book.of(1, 1, 0).mean(), 0.1);
+            assertEquals(1_337.7, book.of(1, 2, 0).mean(), 0.1);
+            assertEquals(1_662.3, book.of(1, 3, 0).mean(), 0.1);
         }
+    }
+
+    @Test
+    void shouldStartTheNextVisitorOfANameAnew(@TempDir final Path folder)
+    {
+        final Path file = folder.resolve("ratings");
+
+        assertEquals(1_662.3, applyWin(file, 1, 7).of(1, 1, 7).mean(), 0.1);
+
+        final RatingBook book = applyWin(file, 3, 8);
+        assertEquals(1_662.3, book.of(1, 1, 7).mean(), 0.1);
+        assertEquals(1_662.3, book.of(1, 1, 8).mean(), 0.1);
+        assertEquals(Rating.NEW_PLAYER, book.of(1, 1, 9));
+    }
+
+    @Test
+    void shouldGiveARatingOfLevel7ToOneVisitor(@TempDir final Path folder)
+    {
+        final Path file = folder.resolve("ratings");
+        final Path untagged = folder.resolve("untagged");
+        final Rating stored = applyWin(untagged);
+        final Rating next = applyWin(untagged, 3, 0).of(1, 1, 0);
+
+        assertEquals(stored, applyWin(file, 1, ResultsDecoder.RowsDecoder.clientTagNullValue()).of(1, 1, 7));
+        assertEquals(next, applyWin(file, 3, 7).of(1, 1, 7));
+
+        final RatingBook restarted = applyWin(file, 3, 7);
+        assertEquals(next, restarted.of(1, 1, 7));
+        assertEquals(Rating.NEW_PLAYER, restarted.of(1, 1, 8));
     }
 
     private static Rating applyWin(final Path file)
     {
+        return applyWin(file, 1, 0).of(1, 1, 0);
+    }
+
+    /** Starts a node on the file, at which the name 1 beats the name 2. */
+    private static RatingBook applyWin(final Path file, final long firstSeq, final int clientTag)
+    {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final ResultsEncoder.RowsEncoder rows = new ResultsEncoder().wrapAndApplyHeader(buffer, 0,
-            new MessageHeaderEncoder()).firstSeq(1).oldestSeq(1).latestSeq(2).rowsCount(2);
+            new MessageHeaderEncoder()).firstSeq(firstSeq).oldestSeq(1).latestSeq(firstSeq + 1).rowsCount(2);
         for (short i = 1; i <= 2; i++)
         {
-            rows.next().queue(1).ratingKey(i).team(i).rank(i).playersLeft((short)(2 - i)).players((short)2);
+            rows.next().queue(1).ratingKey(i).team(i).rank(i).playersLeft((short)(2 - i)).players((short)2)
+                .clientTag(clientTag);
         }
         try (RatingFile store = new RatingFile(file, Assertions::fail, Assertions::fail))
         {
             final RatingBook book = new RatingBook(store, WengLin.RankingModel.PLACKETT_LUCE);
             book.on(new ResultsDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()));
-            return book.of(1, 1);
+            return book;
         }
     }
 }

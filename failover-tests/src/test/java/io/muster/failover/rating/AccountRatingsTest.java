@@ -93,8 +93,8 @@ class AccountRatingsTest
         cluster.report(DUEL, ANN, -1);
         cluster.report(DUEL, -2, -3);
         cluster.run(3_000);
-        assertEquals(1_662, Math.round(first.agent.host.ratings.of(DUEL, 2).mean()));
-        assertEquals(Rating.NEW_PLAYER, first.agent.host.ratings.of(DUEL, 1));
+        assertEquals(1_662, Math.round(first.agent.host.ratings.of(DUEL, 2, 0).mean()));
+        assertEquals(Rating.NEW_PLAYER, first.agent.host.ratings.of(DUEL, 1, 0));
 
         final List<RatedNode> restarted = List.of(cluster.start(31), cluster.start(32));
         cluster.store.setAway(false);
@@ -103,8 +103,8 @@ class AccountRatingsTest
         assertEquals("1662 after 1", summary(ANN, DUEL));
         for (final RatedNode node : restarted)
         {
-            assertEquals(1_338, Math.round(node.agent.host.ratings.of(DUEL, 1).mean()));
-            assertEquals(1_662, Math.round(node.agent.host.ratings.of(DUEL, 2).mean()));
+            assertEquals(1_338, Math.round(node.agent.host.ratings.of(DUEL, 1, 0).mean()));
+            assertEquals(1_662, Math.round(node.agent.host.ratings.of(DUEL, 2, 0).mean()));
         }
     }
 

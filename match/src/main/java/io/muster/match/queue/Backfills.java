@@ -84,7 +84,8 @@ final class Backfills
 
     private boolean read(final Member member, final BackfillSeatDecoder event)
     {
-        final double rating = queue.host.ratingOf(event.queue(), event.ratingKey(), event.accountId()).mean();
+        final double rating =
+            queue.host.ratingOf(event.queue(), event.ratingKey(), event.clientTag(), event.accountId()).mean();
         event.wrapRegion(region);
         event.wrapAttributes(attributes);
         if (member.team >= queue.rules.shape.teams().size() ||

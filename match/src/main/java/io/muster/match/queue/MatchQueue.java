@@ -175,7 +175,7 @@ public final class MatchQueue
             return false;
         }
         final int players = parties.add(member.userId, offer.party());
-        final Rating rating = host.ratingOf(route.queue, offer.ratingKey(), offer.accountId());
+        final Rating rating = host.ratingOf(route.queue, offer.ratingKey(), offer.clientTag(), offer.accountId());
         member.isProvisional = rating.isProvisional();
         offer.wrapAttributes(attributes);
         String problem = !parties.isValid(member.userId) ? "the party is malformed" : rules.problemOfParty(players);

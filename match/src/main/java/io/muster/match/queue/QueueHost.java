@@ -52,9 +52,9 @@ public final class QueueHost
     }
 
     /** Returns the rating of a player. @param accountId 0 or less for a visitor. */
-    Rating ratingOf(final long queue, final long ratingKey, final long accountId)
+    Rating ratingOf(final long queue, final long ratingKey, final int clientTag, final long accountId)
     {
-        return accountId > 0 ? accounts.of(queue, accountId) : ratings.of(queue, ratingKey);
+        return accountId > 0 ? accounts.of(queue, accountId) : ratings.of(queue, ratingKey, clientTag);
     }
 
     /** Returns an id of 52 bits that no other node or incarnation is likely to choose, and no user has. */

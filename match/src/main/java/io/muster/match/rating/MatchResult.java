@@ -27,12 +27,14 @@ final class MatchResult
     /**
      * A player of a result.
      *
-     * @param key        of its rating in the queue.
+     * @param key        of its account or its name in the queue.
+     * @param clientTag  tells visitors with one name apart.
      * @param accountId  0 for a visitor.
      * @param isReplaced true if a later player of the result has its seat.
      * @param hasOwnRank true if it has left, and its rank counts instead of that of its team.
      */
-    record RankedPlayer(long key, long accountId, int team, int rank, boolean isReplaced, boolean hasOwnRank)
+    record RankedPlayer(
+        long key, int clientTag, long accountId, int team, int rank, boolean isReplaced, boolean hasOwnRank)
     {
         boolean isVisitor()
         {

@@ -23,7 +23,7 @@ public final class RatingBook
     /** Rows of results that are not saved yet. Beyond it the node reads no more, and the rows wait in the master. */
     static final int UNSAVED_ROWS_MAX = 65_536;
 
-    private final Long2ObjectHashMap<Rating> ratings = new Long2ObjectHashMap<>();
+    private final VisitorRatings ratings = new VisitorRatings();
     private final List<RankedPlayer> rows = new ArrayList<>();
     private final ArrayDeque<MatchResult> unsaved = new ArrayDeque<>();
     /** For the key of each player, its last result that is not applied yet. */
@@ -42,13 +42,13 @@ public final class RatingBook
     {
         this.store = store;
         teamSystem = WengLin.of(model);
-        resultSeq = store.load(ratings);
+        resultSeq = store.load(ratings.byKey);
     }
 
     /** Returns the rating of a visitor. */
-    public Rating of(final long queue, final long ratingKey)
+    public Rating of(final long queue, final long ratingKey, final int clientTag)
     {
-        return ratings.getOrDefault(keyOf(queue, ratingKey), Rating.NEW_PLAYER);
+        return ratings.of(keyOf(queue, ratingKey), clientTag);
     }
 
     private static long keyOf(final long queue, final long ratingKey)
@@ -71,7 +71,7 @@ public final class RatingBook
     /** Returns the number of ratings of visitors. */
     public int count()
     {
-        return ratings.size();
+        return ratings.byKey.size();
     }
 
     /** Returns the number of results that wait for the store. */
@@ -129,8 +129,8 @@ public final class RatingBook
     {
         final long accountId = Math.max(0, row.accountId());
         rows.add(new RankedPlayer(
-            keyOf(row.queue(), accountId == 0 ? row.ratingKey() : accountId), accountId, row.team(), row.rank(),
-            row.isReplaced() == BooleanType.TRUE, row.hasOwnRank() == BooleanType.TRUE));
+            keyOf(row.queue(), accountId == 0 ? row.ratingKey() : accountId), row.clientTag(), accountId, row.team(),
+            row.rank(), row.isReplaced() == BooleanType.TRUE, row.hasOwnRank() == BooleanType.TRUE));
         if (row.playersLeft() == 0)
         {
             if (rows.size() == row.players() && rows.size() > 1)
@@ -188,10 +188,10 @@ public final class RatingBook
             lastResults.remove(player.key(), result);
             if (player.isVisitor())
             {
-                result.visitorRatings.put(player.key(), rating);
+                ratings.change(player.key(), player.clientTag(), rating, result.visitorRatings);
             }
         });
-        ratings.putAll(result.visitorRatings);
+        ratings.byKey.putAll(result.visitorRatings);
         waiting--;
         for (final MatchResult follower : result.followers)
         {
@@ -216,7 +216,7 @@ public final class RatingBook
     Map<RankedPlayer, Rating> rate(final MatchResult result, final Map<Long, Rating> accounts)
     {
         return result.rate((player) -> player.isVisitor() ?
-            ratings.getOrDefault(player.key(), Rating.NEW_PLAYER) : accounts.get(player.accountId()), teamSystem);
+            ratings.of(player.key(), player.clientTag()) : accounts.get(player.accountId()), teamSystem);
     }
 
     /** Completes a result, whose ratings of accounts are in the store. */

@@ -66,7 +66,7 @@ final class TicketPublisher
             ticket.proposal == entry && ticket.isAccepted ? ticket.proposedMatchId : 0).nodeId(ownNodeId).queueVersion(
             entry.version).isRouted(entry.isRouted ? BooleanType.TRUE : BooleanType.FALSE)
             .isGuest(nodeId == entry.homeNodeId ? BooleanType.FALSE : BooleanType.TRUE)
-            .accountId(ticket.player.accountId).partyCount(ticket.party.size());
+            .accountId(ticket.player.accountId).clientTag(ticket.facts.clientTag).partyCount(ticket.party.size());
         for (int i = 0; i < ticket.party.size(); i++)
         {
             party.next().userId(ticket.party.getLong(i));

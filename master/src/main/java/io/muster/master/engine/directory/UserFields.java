@@ -2,6 +2,7 @@ package io.muster.master.engine.directory;
 
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.UserRecordDecoder;
+import io.muster.codecs.match.TextHash;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
@@ -107,16 +108,28 @@ public final class UserFields
     public static final Field TICKET_EPOCH =
         USERS.internal("ticket-epoch", UserRecordDecoder.ticketEpochEncodingOffset(), Long.BYTES);
 
+    /** The highest number of 16 bits stands for a missing field. */
+    private static final int CLIENT_TAGS = 65_534;
+
     private UserFields()
     {
     }
 
     /**
-     * Returns the key of a visitor's ratings: that of its name, which unlike its user id outlasts a logout. An account
-     * has the key 0, because the store keeps its ratings. So no name leads to the ratings of an account.
+     * Returns the key of a visitor's name, which unlike its user id outlasts a logout. An account has the key 0,
+     * because the store keeps its ratings. So no name leads to the ratings of an account.
      */
     public static long ratingKey(final UserDirectory users, final int user)
     {
         return users.accountId(user) == 0 ? users.table().slab().get(user, NAME_KEY_HIGH) : 0;
+    }
+
+    /**
+     * Returns the number that tells a visitor from others that have had its name, or 0 for an account. It has too few
+     * bits to reveal the clientId, which is a secret.
+     */
+    public static int clientTag(final UserDirectory users, final int user)
+    {
+        return users.accountId(user) == 0 ? 1 + Math.floorMod(TextHash.mix(users.clientId(user)), CLIENT_TAGS) : 0;
     }
 }

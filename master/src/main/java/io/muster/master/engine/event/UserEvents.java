@@ -89,6 +89,7 @@ public final class UserEvents
             .keyGeneration(users.table().slab().get(user, UserFields.KEY_GENERATION))
             .ticketEpoch(users.table().slab().get(user, UserFields.TICKET_EPOCH))
             .ratingKey(UserFields.ratingKey(users, user))
+            .clientTag(UserFields.clientTag(users, user))
             .accountId(users.accountId(user))
             .keyEpoch(users.keyEpoch(user))
             .keepsTicket(isSeated && directories.keepsTicket(user) ? BooleanType.TRUE : BooleanType.FALSE)

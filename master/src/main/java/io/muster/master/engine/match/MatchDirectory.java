@@ -2,6 +2,7 @@ package io.muster.master.engine.match;
 
 import io.muster.codecs.BackfillSeatEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MatchRecordDecoder;
 import io.muster.codecs.NodeKind;
@@ -135,6 +136,10 @@ final class MatchDirectory
         rosters.put(row, RosterFields.INSTANCE, instanceId);
         rosters.put(row, RosterFields.USER, users.id(user));
         RosterFields.putOwner(rosters, row, UserFields.ratingKey(users, user), users.accountId(user));
+        if (directories.settings().level().has(Capability.CLIENT_TAGS))
+        {
+            rosters.put(row, RosterFields.CLIENT_TAG, UserFields.clientTag(users, user));
+        }
         rosters.put(row, RosterFields.SEAT, seat);
         rosters.put(row, RosterFields.TEAM, player.team());
         rosters.put(row, RosterFields.RULE_TEAM, player.ruleTeam());
@@ -381,7 +386,7 @@ final class MatchDirectory
         {
             matches.put(match, IS_OPEN, 0);
             encode(match).userId(0).ratingKey(0).players((short)0).seatsFree((short)0).ruleTeam((short)0).accountId(0)
-                .isFormer(BooleanType.FALSE).putAttributes(NO_ATTRIBUTES, 0, 0);
+                .isFormer(BooleanType.FALSE).clientTag(0).putAttributes(NO_ATTRIBUTES, 0, 0);
             outboxes.sendToAll(directories.nodes(), NodeKind.MATCH, backfill.limit());
         }
     }
@@ -409,6 +414,7 @@ final class MatchDirectory
             {
                 encode(match).userId(rosters.get(row, RosterFields.USER))
                     .accountId(RosterFields.accountId(rosters, row))
+                    .clientTag((int)rosters.get(row, RosterFields.CLIENT_TAG))
                     .ratingKey(RosterFields.ratingKey(rosters, row)).players((short)players)
                     .seatsFree((short)(directories.instances().seatsMax(instance) - players))
                     .ruleTeam((short)rosters.get(row, RosterFields.RULE_TEAM))

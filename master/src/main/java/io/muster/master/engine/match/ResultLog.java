@@ -1,6 +1,7 @@
 package io.muster.master.engine.match;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.ReadResultsDecoder;
@@ -31,10 +32,9 @@ public final class ResultLog
 {
     /** Rows of results. Beyond it the oldest is dropped, and a match node that has not read it counts a gap. */
     private static final int RECORDS_MAX = 65_536;
-    /** Rows that fit into one event. Those of feature level 4 are shorter, so that a whole group fits. */
-    private static final int ROWS_MAX = (Outbox.MESSAGE_BYTES_MAX - MessageHeaderEncoder.ENCODED_LENGTH -
-        ResultsEncoder.BLOCK_LENGTH - ResultsEncoder.RowsEncoder.HEADER_SIZE) /
-        ResultsEncoder.RowsEncoder.sbeBlockLength();
+    /** The room for rows in one event. Those of feature level 4 are so short that a whole group fits. */
+    private static final int ROWS_BYTES_MAX = Outbox.MESSAGE_BYTES_MAX - MessageHeaderEncoder.ENCODED_LENGTH -
+        ResultsEncoder.BLOCK_LENGTH - ResultsEncoder.RowsEncoder.HEADER_SIZE;
     private static final TableDefinition RESULTS =
         new TableDefinition("results", ResultRecordDecoder.TEMPLATE_ID, ResultRecordDecoder.BLOCK_LENGTH)
             .limit(RECORDS_MAX)
@@ -59,6 +59,8 @@ public final class ResultLog
         RESULTS.internal("replaced", ResultRecordDecoder.reservedEncodingOffset(), Byte.BYTES);
     private static final Field HAS_OWN_RANK =
         RESULTS.internal("own-rank", ResultRecordDecoder.reservedEncodingOffset() + Byte.BYTES, Byte.BYTES);
+    private static final Field CLIENT_TAG =
+        RESULTS.internal("client-tag", ResultRecordDecoder.reservedEncodingOffset() + Short.BYTES, Short.BYTES);
 
     private final ResultsEncoder results = new ResultsEncoder();
     private final ReportedRanks ranks;
@@ -131,6 +133,7 @@ public final class ResultLog
         final int slot = table.allocate();
         slab.put(slot, ID, table.takeId());
         slab.put(slot, RATING_KEY, RosterFields.ratingKey(rosters, row));
+        slab.put(slot, CLIENT_TAG, rosters.get(row, RosterFields.CLIENT_TAG));
         slab.put(slot, ACCOUNT, RosterFields.accountId(rosters, row));
         slab.put(slot, TEAM, rosters.get(row, RosterFields.TEAM));
         slab.put(slot, RANK, ranks.of(rosters, row));
@@ -160,8 +163,10 @@ public final class ResultLog
 
     private int encode(final long firstSeq)
     {
-        final int rowsMax =
-            level.inForce() < FeatureLevel.WORLD ? ResultsEncoder.RowsEncoder.countMaxValue() : ROWS_MAX;
+        final int rowBytes = level.has(Capability.CLIENT_TAGS) ?
+            ResultsEncoder.RowsEncoder.sbeBlockLength() : ResultsEncoder.RowsEncoder.clientTagEncodingOffset();
+        final int rowsMax = level.inForce() < FeatureLevel.WORLD ?
+            ResultsEncoder.RowsEncoder.countMaxValue() : ROWS_BYTES_MAX / rowBytes;
         final int count = (int)Math.min(rowsMax, table.nextId() - firstSeq);
         final ResultsEncoder.RowsEncoder rows = results.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .firstSeq(firstSeq).oldestSeq(oldestSeq()).latestSeq(table.nextId() - 1).rowsCount(count);
@@ -170,6 +175,7 @@ public final class ResultLog
             final int slot = table.find(firstSeq + i);
             rows.next().queue(slab.get(slot, QUEUE)).ratingKey(slab.get(slot, RATING_KEY))
                 .accountId(slab.get(slot, ACCOUNT)).resultId(slab.get(slot, RESULT_ID))
+                .clientTag((int)slab.get(slot, CLIENT_TAG))
                 .team((short)slab.get(slot, TEAM)).rank((short)slab.get(slot, RANK))
                 .playersLeft((short)slab.get(slot, PLAYERS_LEFT)).players((short)slab.get(slot, PLAYERS))
                 .isReplaced(slab.get(slot, IS_REPLACED) == 0 ? BooleanType.FALSE : BooleanType.TRUE)

@@ -29,7 +29,9 @@ final class RosterFields
         Byte.BYTES);
     static final Field HAS_LEFT = ROSTERS.flag("left", RosterRecordDecoder.hasLeftEncodingOffset());
     private static final Field IS_ACCOUNT =
-        ROSTERS.internal("is-account", RosterRecordDecoder.reservedEncodingOffset(), Integer.BYTES);
+        ROSTERS.internal("is-account", RosterRecordDecoder.reservedEncodingOffset(), Short.BYTES);
+    static final Field CLIENT_TAG =
+        ROSTERS.internal("client-tag", RosterRecordDecoder.reservedEncodingOffset() + Short.BYTES, Short.BYTES);
 
     /** The seat of a player that the game has declined. */
     static final int NO_SEAT = 253;

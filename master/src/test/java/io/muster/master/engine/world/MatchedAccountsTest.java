@@ -14,7 +14,9 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportResultEncoder;
 import io.muster.codecs.ResultsDecoder;
 import io.muster.codecs.TicketEndedDecoder;
+import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserMessageDecoder;
+import io.muster.codecs.match.TextHash;
 import io.muster.master.engine.EventText;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
@@ -99,6 +101,21 @@ class MatchedAccountsTest
             }));
     }
 
+    @ParameterizedTest
+    @CsvSource({ "7, false", "8, true" })
+    void shouldTellTheVisitorsOfOneNameApart(final int featureLevel, final boolean areApart)
+    {
+        placeAtLevel(featureLevel);
+        play(1);
+        final int entered = session.receive(UserEnteredDecoder.TEMPLATE_ID, (buffer, offset) ->
+            new UserEnteredDecoder().wrapAndApplyHeader(buffer, offset, header).clientTag()).getLast();
+        final int seated = match.receive(BackfillSeatDecoder.TEMPLATE_ID, (buffer, offset) ->
+            new BackfillSeatDecoder().wrapAndApplyHeader(buffer, offset, header).clientTag()).get(1);
+
+        assertEquals(areApart ? 1 + Math.floorMod(TextHash.mix(902), 65_534) : 65_535, entered);
+        assertEquals(entered, seated);
+    }
+
     private void play(final long instanceId)
     {
         game.send((it) -> it.started(instanceId).accepted(instanceId, 1).accepted(instanceId, 2).add((buffer, at) ->
@@ -115,7 +132,7 @@ class MatchedAccountsTest
 
     /** The last release sends 32 rows at once. */
     @ParameterizedTest
-    @CsvSource({ "4, 32", "5, 26" })
+    @CsvSource({ "4, 32", "5, 26", "7, 26", "8, 24" })
     void shouldSendAsManyRowsAsFitIntoAnEvent(final int featureLevel, final int rows)
     {
         placeAtLevel(featureLevel);
