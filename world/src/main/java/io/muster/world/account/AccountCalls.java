@@ -136,7 +136,7 @@ final class AccountCalls
         });
     }
 
-    /** A JWT is remembered at its first use, so that a later revocation knows it. */
+    /** A JWT or a ticket is remembered at its first use, so that a later revocation knows it. */
     private void addCredential(final AccountRows rows, final AccountRow account, final Proof proof)
     {
         proof.isStaleFor(rows, account, clock.time());

@@ -11,6 +11,8 @@ enum AccountNumber
     REVOKED_MS,
     /** The JWT with the latest expiry that the account has shown: its digest, first use and expiry. */
     JWT_DIGEST, JWT_SEEN_MS, JWT_EXPIRES_MS,
+    /** The last tickets of Steam that the account has shown, as {@link SeenTickets} packs them. */
+    TICKET_1, TICKET_2, TICKET_3, TICKET_4,
     /** The sequence number of the last event. */
     LAST_EVENT;
 

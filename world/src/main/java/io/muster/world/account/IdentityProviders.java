@@ -41,7 +41,8 @@ final class IdentityProviders implements AutoCloseable
         {
             case DEVICE -> CompletableFuture.completedFuture(Proof.of(CredentialKey.ofDevice(secret)));
             case JWT -> verifyJwt(new String(secret, StandardCharsets.US_ASCII));
-            case STEAM -> verifyTicket(call, new String(secret, StandardCharsets.US_ASCII)).thenApply(Proof::of);
+            case STEAM -> verifyTicket(call, new String(secret, StandardCharsets.US_ASCII))
+                .thenApply((key) -> Proof.ofTicket(key, secret));
             default -> throw new AccountRefusal(RefusalCode.CREDENTIAL_MALFORMED);
         };
     }

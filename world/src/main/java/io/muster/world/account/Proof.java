@@ -3,6 +3,8 @@ package io.muster.world.account;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -12,14 +14,14 @@ import static io.muster.world.account.AccountNumber.JWT_SEEN_MS;
 import static io.muster.world.account.AccountNumber.REVOKED_MS;
 
 /**
- * A verified credential without a password. A JWT is valid until it expires, so a copy of it is judged by its age.
+ * A verified credential without a password. A copy of a JWT or of a ticket is valid too, so they are judged by age.
  *
- * @param digest   of a JWT.
+ * @param digest   of a JWT or a ticket.
  * @param issuedMs the second in which a JWT was issued; 0 if it does not say.
  */
 record Proof(CredentialKey key, long digest, long issuedMs, long expiresMs)
 {
-    /** An older JWT logs in, but changes no credential. */
+    /** An older JWT or ticket logs in, but changes no credential. */
     static final long RECENT_MS = TimeUnit.MINUTES.toMillis(5);
 
     private static final long LAST_MS_OF_SECOND = 999;
@@ -29,14 +31,20 @@ record Proof(CredentialKey key, long digest, long issuedMs, long expiresMs)
         return new Proof(key, 0, 0, 0);
     }
 
+    static Proof ofTicket(final CredentialKey key, final byte[] hexadecimal)
+    {
+        final String text = new String(hexadecimal, StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT);
+        return new Proof(key, Digests.of(text), 0, 0);
+    }
+
     /**
-     * Refuses a JWT from before the last revocation of a locked account, with TOKEN_EXPIRED.
+     * Refuses a JWT or a ticket from before the last revocation of a locked account, with TOKEN_EXPIRED.
      *
      * @return true if the proof is too old for a change of the account.
      */
     boolean isStaleFor(final AccountRows rows, final AccountRow account, final long nowMs)
     {
-        if (key.kind() != CredentialKind.JWT)
+        if (key.kind() == CredentialKind.DEVICE)
         {
             return false;
         }
@@ -44,9 +52,11 @@ record Proof(CredentialKey key, long digest, long issuedMs, long expiresMs)
         account.requireActive(nowMs);
 
         final Map<AccountNumber, Long> numbers = rows.numbers(account.id());
-        final long timeMs = timeOf(numbers, nowMs);
+        final boolean isJwt = key.kind() == CredentialKind.JWT;
+        final long timeMs =
+            isJwt ? timeOf(numbers, nowMs) : SeenTickets.firstUseMs(rows, account.id(), numbers, digest, nowMs);
         AccountRefusal.require(timeMs > REVOKED_MS.in(numbers), RefusalCode.TOKEN_EXPIRED);
-        if (digest != JWT_DIGEST.in(numbers) && expiresMs >= JWT_EXPIRES_MS.in(numbers))
+        if (isJwt && digest != JWT_DIGEST.in(numbers) && expiresMs >= JWT_EXPIRES_MS.in(numbers))
         {
             rows.setNumbers(account.id(), Map.of(JWT_DIGEST, digest, JWT_SEEN_MS, nowMs, JWT_EXPIRES_MS, expiresMs));
         }

@@ -333,6 +333,24 @@ class ExternalLoginsTest
     }
 
     @Test
+    void shouldJudgeATicketThatSteamAcceptsAgainByItsFirstUse() throws IOException
+    {
+        startWithSteam();
+        pages.put(STEAM_PATH, steamUser(false));
+        assertFalse(expectSteam(NONE, TICKET + "aa").isStale());
+        world.nowMs.addAndGet(Proof.RECENT_MS + 1);
+        assertTrue(expectSteam(NONE, TICKET + "aa").isStale());
+        final AccountNode.Answer fresh = expectSteam(NONE, TICKET + "bb");
+        assertFalse(fresh.isStale());
+
+        assertEquals(NONE, node.ask(world.logOutEverywhere(fresh)).code());
+
+        world.nowMs.incrementAndGet();
+        assertFalse(expectSteam(NONE, TICKET + "cc").isStale());
+        List.of("aa", "AA", "bb").forEach((it) -> expectSteam(TOKEN_EXPIRED, TICKET + it));
+    }
+
+    @Test
     void shouldAskSteamOnceForALoginAndItsRepeatsAndLogTheReasonOfARefusal() throws IOException
     {
         startWithSteam();
