@@ -851,7 +851,7 @@
                             <tempDir>failsafe-${long.lane}</tempDir>
                             <summaryFile>${project.build.directory}/failsafe-reports/summary-${long.lane}.xml</summaryFile>
                             <includes>**/*IT.java, **/*Test.java</includes>
-                            <excludes>io/muster/suite/*, **/*$*</excludes>
+                            <excludes>io/muster/suite/*Test.java, io/muster/failover/shared/*Test.java, **/*$*</excludes>
                             <argLine>${jvm.options} ${long.jvm.options} -Dbroad=true</argLine>
                             <runOrder>alphabetical</runOrder>
                             <trimStackTrace>false</trimStackTrace>

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
 import org.junit.platform.suite.api.BeforeSuite;
 import org.junit.platform.suite.api.ConfigurationParameter;
+import org.junit.platform.suite.api.ExcludeTags;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
@@ -16,6 +17,7 @@ import java.util.Comparator;
  * Classes start in reverse alphabetical order, and the name of this package makes this suite the first.
  */
 @Suite
+@ExcludeTags("operators")
 @SelectPackages("io.muster.failover.shared")
 @ConfigurationParameter(
     key = ClassOrderer.DEFAULT_ORDER_PROPERTY_NAME, value = "io.muster.suite.SharedClusterTest$SdksLast")

@@ -1,6 +1,7 @@
 package io.muster.failover.shared;
 
 import io.muster.failover.operate.Operator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @OnSharedCluster
+@Tag("operators")
 class BotScriptTest
 {
     private static final String SCRIPT = """

@@ -5,6 +5,7 @@ import io.muster.failover.operate.Operator;
 import io.muster.node.key.Encryption;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -16,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A cluster whose log began without encryption turns it on, promotes a follower and turns it off, under play. */
 @OnSharedCluster
+@Tag("operators")
 class EncryptionTest
 {
     @Test

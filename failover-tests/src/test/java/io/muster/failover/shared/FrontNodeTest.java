@@ -5,6 +5,7 @@ import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 @OnSharedCluster
+@Tag("operators")
 class FrontNodeTest
 {
     private static final int SESSION_ID = 13;

@@ -5,6 +5,7 @@ import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.operate.StudioProject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** An account with 5,000 kinds of asset, whose balances fit into no packet. */
 @OnSharedCluster
+@Tag("operators")
 class LargeAccountTest
 {
     private static final int KINDS = 5_000;

@@ -3,6 +3,7 @@ package io.muster.failover.shared;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.operate.StudioProject;
 import io.muster.game.GameType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Projects whose releases would spoil a document or undo a change of balance data. */
 @OnSharedCluster
+@Tag("operators")
 class ReleaseRefusalTest
 {
     private static final String FILE = "src/main/java/games/Closet.java";

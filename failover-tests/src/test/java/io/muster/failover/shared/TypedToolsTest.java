@@ -5,6 +5,7 @@ import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
 import io.muster.operations.cluster.AdminClient;
 import io.muster.operations.local.PortBlock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Objects;
@@ -17,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The tools know nothing of the typed arena but its declaration. */
 @OnSharedCluster
+@Tag("operators")
 class TypedToolsTest
 {
     private static final Pattern LISTED = Pattern.compile("(?m)^ *(\\d+) .*typed-arena");

@@ -6,6 +6,7 @@ import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.key.KeyFile;
 import io.muster.node.settings.ThreadMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -14,7 +15,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-class StreamKeyStepsTest extends RelayedDrivers
+@Tag("nodes")
+@Tag("clusterless")
+class StreamKeyStepsIT extends RelayedDrivers
 {
     private static final String NEW = "0b".repeat(32) + "\n";
 

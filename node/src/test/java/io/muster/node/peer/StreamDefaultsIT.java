@@ -5,6 +5,7 @@ import io.aeron.Subscription;
 import io.muster.node.Await;
 import io.muster.node.key.Encryption;
 import org.agrona.concurrent.status.AtomicCounter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,7 +17,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The key files say nothing about encryption. */
-class StreamDefaultsTest extends RelayedDrivers
+@Tag("nodes")
+@Tag("clusterless")
+class StreamDefaultsIT extends RelayedDrivers
 {
     @ParameterizedTest
     @CsvSource({ "true, true", "true, false", "false, true", "false, false" })

@@ -13,6 +13,7 @@ import io.muster.codecs.JoinDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +29,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Simulated players with correct fake servers, and with servers that make each error that a verdict must detect. */
-class PlayerSimulationTest
+@Tag("simulation")
+class PlayerSimulationIT
 {
     private final FakeServers servers = new FakeServers(2);
     private final SimulatedClock clock = new SimulatedClock();

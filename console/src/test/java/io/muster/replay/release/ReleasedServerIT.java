@@ -7,6 +7,7 @@ import io.muster.game.spool.SpoolDirectory;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.status.Counters;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -32,7 +33,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
     92ab0af9 | server.zip      | 2 | 1 saved, 4 saved, 5 durable, 6 durable, 7 durable, 9 saved, 10 durable
     92ab0af9 | unfinalized.zip | 3 | 1 saved, 2 durable, 5 saved, 6 durable, 7 durable
     """)
-class ReleasedServerTest
+@Tag("upgrades")
+@Tag("clusterless")
+class ReleasedServerIT
 {
     private final String commit;
     private final String archive;
@@ -41,7 +44,7 @@ class ReleasedServerTest
 
     private Release release;
 
-    ReleasedServerTest(final String commit, final String archive, final int savedJars, final String savedGames)
+    ReleasedServerIT(final String commit, final String archive, final int savedJars, final String savedGames)
     {
         this.commit = commit;
         this.archive = archive;

@@ -9,6 +9,7 @@ import io.muster.operations.local.PortBlock;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +25,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The first commands of the README, with one player who stays through a deployment and a restart. */
-class JourneyTest
+@Tag("operators")
+@Tag("server")
+class JourneyIT
 {
     private static final String GAME = "my-game";
     /** The coins of a new account, and the price of a cap, in the project of {@code muster new}. */

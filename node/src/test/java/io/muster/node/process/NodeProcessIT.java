@@ -6,6 +6,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.LogFormat;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.BufferedReader;
@@ -23,7 +24,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Starts real processes and checks their output and exit status. */
-class NodeProcessTest
+@Tag("nodes")
+@Tag("clusterless")
+class NodeProcessIT
 {
     private final ProbeProcesses probes = new ProbeProcesses();
 
