@@ -42,7 +42,8 @@ spec:
             - name: backup
               image: muster
               command: [/opt/muster/muster-backup]
-              args: [--state, /var/lib/muster, --to, /var/lib/muster/backups, --keep, "48", --without-ratings]
+              args: [--state, /var/lib/muster, --to, /var/lib/muster/backups, --keep, "48",
+                --ratings, "http://match-0.match.muster.svc.cluster.local:8083"]
               envFrom:
                 - configMapRef: { name: muster }
               # The backup replays the log, so it has the JVM flags and the memory of a master.

@@ -96,8 +96,12 @@ public final class MatchNode implements Node
         initialQueues.forEach(agent::addInitialQueue);
         resources.add(threads.run(agent));
         resources.add(threads.restWhile(() -> counters.value("tickets") == 0));
-        new MatchPages(agent, threads::wake)
-            .addTo(resources.add(new StatusPage(node.status, counters, agent::isRegistered)))
+        final StatusPage page = resources.add(new StatusPage(node.status, counters, agent::isRegistered));
+        if (!match.ratingFile.isEmpty())
+        {
+            page.command("/match/ratings", new RatingFilePage(Path.of(match.ratingFile)));
+        }
+        new MatchPages(agent, threads::wake).addTo(page)
             .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))
             .text("region", () -> node.region)
             .probes(new NodeProbes(threads.watch(), counters, new Load("tickets", match.ticketsMax), () -> null))

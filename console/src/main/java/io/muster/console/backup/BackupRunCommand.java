@@ -2,7 +2,11 @@ package io.muster.console.backup;
 
 import io.muster.codecs.OperationKind;
 import io.muster.console.cluster.ClusterOption;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Endpoint;
+import io.muster.operations.cluster.MatchNodes;
+import io.muster.operations.master.MasterPages;
 import io.muster.replay.backup.BackupManifest;
 import io.muster.replay.backup.BackupRun;
 import io.muster.replay.backup.BackupText;
@@ -22,6 +26,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The command {@code backup run}. */
 @Command(
@@ -45,6 +51,8 @@ import java.util.concurrent.Callable;
     })
 final class BackupRunCommand implements Callable<Integer>
 {
+    private static final Pattern STATUS_PAGE = Pattern.compile("https?://([^/]+):([0-9]{1,5})/?");
+
     @Spec
     private CommandSpec spec;
 
@@ -61,9 +69,10 @@ final class BackupRunCommand implements Callable<Integer>
     @Option(names = "--without-store", description = "succeed without the databases that you back up yourself")
     private boolean isWithoutStore;
 
-    @Option(names = "--ratings", paramLabel = "FILE",
-        description = "match.ratingFile of a match node (default: the files in ratings, beside the databases)")
-    private Path ratingFile;
+    @Option(names = "--ratings", paramLabel = "FILE|URL",
+        description = "match.ratingFile, or the status page of a match node (default: the files in ratings beside" +
+        " the databases, or else a match node of the hosts file)")
+    private String ratingSource;
 
     @Option(names = "--without-ratings", description = "succeed without the ratings of visitors")
     private boolean isWithoutRatings;
@@ -82,13 +91,14 @@ final class BackupRunCommand implements Callable<Integer>
         final StoreFiles store = storeDir != null ? namedStore() : cluster.data().map(StoreFiles::in).orElse(null);
         final Optional<Path> besideStore =
             Optional.ofNullable(storeDir).map((it) -> it.toAbsolutePath().normalize().getParent());
-        final RatingFiles ratings = ratingFile != null ? namedRatings() :
+        final RatingFiles ratings = ratingSource != null ? namedRatings() :
             cluster.data().or(() -> besideStore).map(RatingFiles::in).orElse(RatingFiles.NONE);
+        final Optional<MatchNodes> matchNodes = matchNodes(settingsFile);
         cluster.run(OperationKind.BACKUP, (phase) ->
         {
             final Path backup = new BackupRun(settingsFile, backups.folder(), store, ratings,
                 spec.root().version()[0], phase.andThen(this::printPhase)).compressed(isCompressed)
-                .needingDatabases(!isWithoutStore).needingRatings(!isWithoutRatings).run();
+                .needingDatabases(!isWithoutStore).needingRatings(!isWithoutRatings).asking(matchNodes).run();
             besideStore.or(cluster::data).ifPresent((data) -> backups.folder().keepErasuresOf(data));
             print(out, backup);
             return "backup " + backup.getFileName();
@@ -113,8 +123,33 @@ final class BackupRunCommand implements Callable<Integer>
         }
     }
 
+    private Optional<MatchNodes> matchNodes(final Path settingsFile)
+    {
+        final Matcher url = STATUS_PAGE.matcher(ratingSource == null ? "" : ratingSource);
+        if (url.matches())
+        {
+            return Optional.of(new MatchNodes(MasterPages.of(settingsFile).cluster()
+                .matchNodeAt(Endpoint.withoutBrackets(url.group(1)), Integer.parseInt(url.group(2)))));
+        }
+        try
+        {
+            return Optional.of(new MatchNodes(cluster.hostsFile().cluster()));
+        }
+        catch (final CodedException withoutList)
+        {
+            // The backup fails later if it needs the ratings.
+            return Optional.empty();
+        }
+    }
+
     private RatingFiles namedRatings()
     {
+        if (STATUS_PAGE.matcher(ratingSource).matches())
+        {
+            return RatingFiles.NONE;
+        }
+
+        final Path ratingFile = Path.of(ratingSource);
         if (!Files.isRegularFile(ratingFile) || !Files.isReadable(ratingFile))
         {
             throw ErrorCode.OPTION_INVALID.exception("--ratings: there is no readable file " + ratingFile);

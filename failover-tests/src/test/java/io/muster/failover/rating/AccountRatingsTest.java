@@ -78,7 +78,7 @@ class AccountRatingsTest
 
         for (final long id : accounts)
         {
-            final Rating rating = expected.of(DUEL, id);
+            final Rating rating = expected.of(DUEL, id, 0);
             assertTrue(cluster.document(id, DUEL).startsWith("{\"mean\":" + rating.mean() + ",\"deviation\":" +
                 rating.deviation() + ",\"volatility\":" + rating.volatility() + ",\"games\":" + games[(int)id] + ","),
                 () -> cluster.document(id, DUEL) + " instead of " + rating);

@@ -139,7 +139,7 @@ public enum ErrorCode
         "run the backup as the user of the world nodes, on their machine, and name their directory with --store; " +
         "for PostgreSQL and Couchbase add --without-store, and back them up yourself"),
     RATINGS_NOT_COPIED(571, ErrorCode.SYSTEM, "a backup would lack the ratings of visitors",
-        "name the match.ratingFile of a match node with --ratings; or add --without-ratings, and copy it yourself"),
+        "name the file or the status page of a match node with --ratings; or add --without-ratings, and copy it"),
     COPY_SOURCE_IN_USE(1230, ErrorCode.REFUSED, "a process uses an SQLite database that is to be copied",
         "stop the server or all world nodes, and wait for a running backup or copy"),
     COPY_SOURCE_UNUSABLE(1231, ErrorCode.REFUSED,

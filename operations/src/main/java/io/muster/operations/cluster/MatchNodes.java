@@ -9,18 +9,27 @@ import io.muster.codecs.frame.RefusalSentences;
 import io.muster.match.language.QueueDefinition;
 import io.muster.match.queue.QueueRegistry;
 import io.muster.node.Await;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.ProcessKind;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -133,6 +142,39 @@ public record MatchNodes(LocalCluster cluster)
     {
         return cluster.nodes(ProcessKind.MATCH).stream().filter((node) -> node.name().equals(name)).findFirst()
             .orElseThrow(() -> ErrorCode.MATCH_TARGET_UNKNOWN.exception("there is no match node " + name));
+    }
+
+    /** Copies the ratings of visitors from the first healthy node that hands out its whole file. False if none does. */
+    public boolean copyRatings(final Path copy) throws IOException
+    {
+        for (final LocalNode node : cluster.nodes(ProcessKind.MATCH).stream().filter(cluster::isHealthy).toList())
+        {
+            final AtomicBoolean isWhole = new AtomicBoolean();
+            DurableFiles.write(copy, (out) -> isWhole.set(copyRatings(node, out)));
+            if (isWhole.get())
+            {
+                return true;
+            }
+            Files.delete(copy);
+        }
+        return false;
+    }
+
+    private boolean copyRatings(final LocalNode node, final OutputStream out) throws IOException
+    {
+        final Set<JsonNode> files = new HashSet<>();
+        for (long from = 0; true;)
+        {
+            final Optional<JsonNode> part = cluster.command(node, "/match/ratings?from=" + from).map(MatchNodes::parse);
+            part.ifPresent((it) -> files.add(it.get("file")));
+            final String text = part.map((it) -> it.get("text").asText()).orElse("");
+            if (text.isEmpty())
+            {
+                return part.isPresent() && files.size() == 1;
+            }
+            out.write(text.getBytes(StandardCharsets.ISO_8859_1));
+            from += text.length();
+        }
     }
 
     private String nameOf(final int nodeId)

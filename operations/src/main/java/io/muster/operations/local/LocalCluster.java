@@ -89,6 +89,12 @@ public final class LocalCluster implements AutoCloseable
         return elsewhere(specs, new StatusClient(statusTokenFile, key));
     }
 
+    /** Returns one match node elsewhere, whose status page has the secrets of this cluster. */
+    public LocalCluster matchNodeAt(final String host, final int statusPort)
+    {
+        return elsewhere(List.of(NodeSpec.elsewhere(ProcessKind.MATCH, 0, 0, host, statusPort)), statusClient);
+    }
+
     /** Returns the same with nodes of any kind. */
     static LocalCluster elsewhere(final List<NodeSpec> specs, final StatusClient client)
     {

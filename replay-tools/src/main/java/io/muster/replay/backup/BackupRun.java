@@ -10,6 +10,7 @@ import io.muster.node.disk.BlockGzip;
 import io.muster.node.disk.FileTrees;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.MatchNodes;
 import io.muster.operations.master.MasterPage;
 import io.muster.operations.master.MasterPages;
 import io.muster.replay.log.LogDirectory;
@@ -24,6 +25,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -48,6 +50,7 @@ public final class BackupRun
     private boolean isCompressed;
     private boolean needsDatabases = true;
     private boolean needsRatings = true;
+    private Optional<MatchNodes> matchNodes = Optional.empty();
 
     /** @param store null for a backup of the masters only. */
     public BackupRun(
@@ -85,6 +88,13 @@ public final class BackupRun
     public BackupRun needingRatings(final boolean areNeeded)
     {
         needsRatings = areNeeded;
+        return this;
+    }
+
+    /** Names the nodes that are asked for the ratings if there is no file of them on this machine. */
+    public BackupRun asking(final Optional<MatchNodes> nodes)
+    {
+        matchNodes = nodes;
         return this;
     }
 
@@ -281,7 +291,9 @@ public final class BackupRun
     /** @param isFileNeeded false if the copied masters have all results of visitors. */
     void copyRatings(final Path partial, final boolean isFileNeeded) throws IOException
     {
-        if (isFileNeeded && ratings.files().isEmpty())
+        final boolean hasFile =
+            !ratings.files().isEmpty() || matchNodes.isPresent() && RatingFiles.fetchInto(partial, matchNodes.get());
+        if (isFileNeeded && !hasFile)
         {
             if (needsRatings)
             {

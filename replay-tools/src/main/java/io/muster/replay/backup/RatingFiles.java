@@ -4,6 +4,7 @@ import io.muster.match.rating.RatingFile;
 import io.muster.node.disk.BlockGzip;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.MatchNodes;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,14 +59,32 @@ public record RatingFiles(List<Path> files)
             final String name = file.getFileName().toString().replaceFirst("\\.txt$", "") + ".txt";
             final Path copy = DurableFiles.createDirectories(backup.resolve(NAME)).resolve(name);
             copy(file, copy);
-            try
-            {
-                RatingFile.check(copy);
-            }
-            catch (final IOException ex)
-            {
-                throw ErrorCode.RATINGS_UNUSABLE.exception(file + ": " + ex.getMessage(), ex);
-            }
+            check(file, copy);
+        }
+    }
+
+    /** Copies the file of a running match node into a backup. @return false if no node has given one. */
+    static boolean fetchInto(final Path backup, final MatchNodes nodes) throws IOException
+    {
+        final Path copy = DurableFiles.createDirectories(backup.resolve(NAME)).resolve("ratings.txt");
+        if (!nodes.copyRatings(copy))
+        {
+            Files.delete(copy.getParent());
+            return false;
+        }
+        check("the ratings of a match node", copy);
+        return true;
+    }
+
+    private static void check(final Object source, final Path copy)
+    {
+        try
+        {
+            RatingFile.check(copy);
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.RATINGS_UNUSABLE.exception(source + ": " + ex.getMessage(), ex);
         }
     }
 
