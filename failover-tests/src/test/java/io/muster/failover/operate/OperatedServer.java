@@ -6,6 +6,7 @@ import io.muster.node.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,8 +33,14 @@ final class OperatedServer implements AutoCloseable
     /** Starts the server with a further flag of its JVM. */
     OperatedServer start(final String jvmFlag, final String options)
     {
-        process = MusterProcess.start(
-            operator.folder(), MusterProcess.inShell("export JDK_JAVA_OPTIONS=" + jvmFlag, serve(options).split(" ")));
+        return startWith(List.of("JDK_JAVA_OPTIONS=" + jvmFlag), options);
+    }
+
+    /** Starts the server with further variables, each as {@code NAME=VALUE}. */
+    OperatedServer startWith(final List<String> environment, final String options)
+    {
+        process = MusterProcess.start(operator.folder(),
+            MusterProcess.inShell("export " + String.join(" ", environment), serve(options).split(" ")));
         return this;
     }
 

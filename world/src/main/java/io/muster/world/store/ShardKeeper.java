@@ -20,6 +20,8 @@ final class ShardKeeper implements Runnable
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
     /** One slot in this many periods, so a node visits all slots twice a day. */
     private static final int PURGE_PERIODS = 10;
+    /** The property is for a test, which cannot wait for half a day. */
+    private static final int PURGED_SLOTS = Boolean.getBoolean("muster.purgesAllSlots") ? SlotTable.SLOTS : 1;
 
     private final DatabaseStore store;
     private final Shard shard;
@@ -89,9 +91,10 @@ final class ShardKeeper implements Runnable
             }
             shard.backend.check();
             shard.endPartialOutage();
-            if (++periods % PURGE_PERIODS == 0)
+            periods++;
+            for (int i = 0; periods % PURGE_PERIODS == 0 && i < PURGED_SLOTS; i++)
             {
-                shard.backend.purge(periods / PURGE_PERIODS & SlotTable.SLOTS - 1, purgeClock.time());
+                shard.backend.purge(periods / PURGE_PERIODS + i & SlotTable.SLOTS - 1, purgeClock.time());
             }
             if (id != 0)
             {

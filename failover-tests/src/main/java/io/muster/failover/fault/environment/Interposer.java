@@ -36,7 +36,7 @@ public final class Interposer implements AutoCloseable
     private final Path folder;
     private final Map<String, MappedByteBuffer> controls = new HashMap<>();
 
-    Interposer()
+    public Interposer()
     {
         try
         {
@@ -60,7 +60,7 @@ public final class Interposer implements AutoCloseable
     }
 
     /** The first words of the command that starts a node. */
-    List<String> prefix(final String name)
+    public List<String> prefix(final String name)
     {
         control(name);
         return List.of("env", "LD_PRELOAD=" + library(), "MUSTER_FAULTS=" + folder.resolve(name));
@@ -99,7 +99,13 @@ public final class Interposer implements AutoCloseable
     /** Moves the node's wall clock ahead of the machine's, or back if negative. */
     public void shiftClock(final LocalNode node, final long ms)
     {
-        control(node.name()).putLong(CLOCK_MS, ms);
+        shiftClock(node.name(), ms);
+    }
+
+    /** Does the same for the process with the {@link #prefix} of a name. */
+    public void shiftClock(final String name, final long ms)
+    {
+        control(name).putLong(CLOCK_MS, ms);
     }
 
     /** Delays each lookup of a host name by the node; 0 for no delay. */
