@@ -10,6 +10,8 @@ import io.muster.operations.operate.DrainOptions;
 import io.muster.operations.operate.GameForecast;
 import io.muster.operations.operate.Operation;
 import io.muster.operations.operate.OperationProgress;
+import io.muster.operations.operate.OperationRequest;
+import io.muster.operations.operate.OperationTarget;
 import io.muster.operations.operate.node.HostedNodes;
 import io.muster.operations.operate.node.NodeOperation;
 import io.muster.operations.operate.node.NodeSteps;
@@ -44,7 +46,7 @@ public final class NodeChange
         node = control.node(name);
     }
 
-    /** Starts the node. This works without a leader, because the host agent records it too. */
+    /** Starts the node. This works without a leader, since it may be the master that a quorum lacks. */
     void start(final String build)
     {
         final NodeOperation start = NodeOperation.start(control, node, build);
@@ -57,12 +59,28 @@ public final class NodeChange
         {
             options.cluster.notice().whileRunning(() -> "wait until " + node + " is ready",
                 () -> new NodeSteps(control, OperationProgress.NONE, NodeOperation.TIMEOUT).restart(node, build));
+            recordLateStart();
         }
         else
         {
             run(start);
         }
         out.println(node + " is ready.");
+    }
+
+    /** A master leads when a node is ready. The entry has no target, so that no lock can refuse what has happened. */
+    private void recordLateStart()
+    {
+        try
+        {
+            options.onEnded(options.operations(control).run(OperationRequest
+                .of(OperationKind.START, OperationTarget.CLUSTER, options.reason()).withParameters("target=" + node),
+                (operation, progress) -> node + " was started while no master led"));
+        }
+        catch (final CodedException ex)
+        {
+            out.println("The audit may lack this start: " + ex.getMessage() + ".");
+        }
     }
 
     /** Stops the node after a drain, even if it is the last one of its kind. */
