@@ -71,7 +71,8 @@ class JoinIT
         front.process().destroy();
         awaitStatus("\\A(?!.*(-" + number + "|Muster)).*leads");
 
-        final String audit = home.run("audit --json");
+        final String audit = home.run("audit --json --limit 100");
+        assertTrue(audit.contains("create join token "), audit);
         assertTrue(audit.contains("join front-" + number + " to us from " + FAR), audit);
         assertFalse((audit + server.text() + front.text()).contains(tokens.get(0).split("[_@]")[2]));
     }
