@@ -135,6 +135,10 @@ public final class BuildCache
     {
         if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS))
         {
+            // A server may have taken these rights away, and only root does without them.
+            tree.toFile().setReadable(true);
+            tree.toFile().setWritable(true);
+            tree.toFile().setExecutable(true);
             Stream.ofNullable(tree.toFile().listFiles()).flatMap(Stream::of).forEach((file) -> delete(file.toPath()));
         }
         tree.toFile().delete();
