@@ -7,6 +7,7 @@ import java.net.DatagramSocket;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -24,8 +25,10 @@ final class PortRange
 {
     /** A port that another program has is tried again after this time. */
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Each unit of systemd has a /tmp of its own, but all share /dev/shm. */
     private static final Path LOCKS = Path.of(
-        System.getProperty("java.io.tmpdir"), "muster-engine-ports-" + System.getProperty("user.name") + ".lock");
+        Files.isWritable(Path.of("/dev/shm")) ? "/dev/shm" : System.getProperty("java.io.tmpdir"),
+        "muster-engine-ports-" + System.getProperty("user.name") + ".lock");
 
     /** Never closed: closing any channel of a file releases all locks that the process has on it. */
     private static FileChannel lockFile;
