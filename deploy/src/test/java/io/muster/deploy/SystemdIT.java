@@ -91,6 +91,17 @@ class SystemdIT
             .forEach((path) -> assertTrue(Files.exists(folder.resolve(path.getFileName())), "no secret " + path));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = { "server", "game@", "front@", "joined" })
+    void shouldLetAUnitIsolateEngineServersAndOutliveThem(final String name) throws IOException
+    {
+        final String shared = Archive.text("systemd/muster-" + name + ".service" + SHARED);
+
+        assertTrue(words(shared, "SystemCallFilter")
+            .containsAll(List.of("landlock_create_ruleset", "landlock_add_rule", "landlock_restrict_self")));
+        assertEquals(List.of("continue"), words(shared, "OOMPolicy"));
+    }
+
     @Test
     void shouldGiveAFrontNodeTheIdsPortsAndFilesOfBothNodes() throws IOException
     {
