@@ -22,6 +22,32 @@ class SupervisedIT
     private static final String BOTS = "muster bots --nodes 127.0.0.1:7000 --accounts --players 4";
     private static final String NEXT_RELEASE =
         "cp -a /opt/muster/" + NAME + " /opt/muster/next; ln -sfn next /opt/muster/current;";
+    private static final String NO_LANDLOCK = "/etc/systemd/system/muster-server.service.d/90-test.conf";
+    private static final String DEPLOY_ENGINE = "muster deploy /srv/probe" + SERVER;
+    private static final String ENGINE = """
+        umask 022; mkdir -p /srv/probe/{engine-servers,build}; cd /srv/probe
+        echo '{"folder": "build", "command": ["./run"], "seats": 4, "warm": 1, "healthSeconds": 0}' \\
+            > engine-servers/probe.json
+        install /dev/stdin build/run <<'END'
+        #!/bin/bash
+        sdk() { { printf '%s HTTP/1.0\\r\\n\\r\\n' "$1" >&0; cat; } <> /dev/tcp/127.0.0.1/$AGONES_SDK_HTTP_PORT; }
+        rights()
+        {
+            echo rights $(id -un) $(echo home > ~/note; cat ~/note) $(
+                for file in /var/lib/muster/server/{conf/admin.token,conf/cluster.key,store/accounts.db} \\
+                    /etc/muster/secrets/key.pem
+                do head -c 1 $file &> /dev/null && basename $file; done
+                sdk 'GET /gameserver' | awk 'NR == 1 { print $2 }')
+        }
+        [ "$1" != outside ] || { rights; exit; }
+        sdk 'POST /ready' > /dev/null
+        echo port $AGONES_SDK_HTTP_PORT
+        until [[ $(sdk 'GET /gameserver') == *Allocated* ]]; do sleep 0.2; done
+        mkdir -p ~/closed/folder; chmod 0 ~/closed
+        echo home ~
+        rights
+        END
+        """;
 
     @TempDir
     private Path folder;
@@ -76,19 +102,51 @@ class SupervisedIT
                 " echo MUSTER_PROJECT= > /etc/muster/server.env;" +
                 " openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -addext subjectAltName=DNS:localhost" +
                 " -keyout key.pem -out cert.pem; sed -i s/play.example.com/localhost/ /opt/muster/*T/conf/server.conf");
+            machine.run("echo game.enginePorts = 27000-27003 >> /opt/muster/current/conf/server.conf;" + ENGINE);
             final String[] installation = documented("server.md", "## systemd").split("(?=sudo)");
             machine.run(installation[0]);
             machine.await("cd /opt/muster/current; " + installation[1]);
             machine.await(bots);
 
-            machine.run("systemctl kill -s KILL muster-server");
+            machine.run("printf '[Service]\\nSystemCallFilter=~landlock_create_ruleset' > " + NO_LANDLOCK +
+                "; systemctl daemon-reload; systemctl kill -s KILL muster-server");
             machine.await(bots);
+            machine.attempt(DEPLOY_ENGINE).requireFailure(4, "this machine cannot isolate");
+            machine.run("rm " + NO_LANDLOCK + "; systemctl daemon-reload");
+
             machine.run(NEXT_RELEASE + "systemctl restart muster-server");
             machine.await(bots);
 
             checkRestore(machine, SERVER, "sudo -u muster /opt/muster/current/muster backup run" + SERVER +
                 " --to /var/lib/muster/by-hand", "/var/lib/muster/by-hand", documented("server.md", "This restores"));
+
+            checkEngineServer(machine, bots);
         }
+    }
+
+    /** The same script tries its rights outside the isolation, and then as the engine server of an instance. */
+    private static void checkEngineServer(final SystemdMachine machine, final String bots)
+    {
+        machine.await(bots);
+        machine.run(DEPLOY_ENGINE);
+        machine.await(printed("port"));
+        assertEquals("rights muster home admin.token cluster.key accounts.db key.pem 403",
+            machine.run("sudo -u muster HOME=/tmp AGONES_SDK_HTTP_PORT=$(" + printed("port") + " | tail -1)" +
+            " /srv/probe/build/run outside"));
+
+        // The bots get no replies from this game, which fails their verdict.
+        machine.await(bots + " --game probe || true; " + printed("rights"));
+        assertEquals("muster home 200", machine.run(printed("rights") + " | sort -u"));
+
+        machine.await("[ ! -e $(" + printed("home") + " | head -1) ]");
+        // The game nodes of other units must see which ports are taken.
+        machine.run("ls /dev/shm/muster-engine-ports-muster.lock");
+    }
+
+    /** Returns a command that prints the rest of each line that an engine server has begun with a word. */
+    private static String printed(final String word)
+    {
+        return "journalctl -u muster-server -o cat | grep -Po '^\\[probe-\\S+ " + word + " \\K.*'";
     }
 
     /** A change before the backup must stay, and a change after it must be gone. */

@@ -32,7 +32,9 @@ final class SystemdMachine implements AutoCloseable
         Execution.of("cp", "-a", DEBIAN.toString(), root.toString()).requireSuccess();
         final String archive = "muster-" + BuildVersion.NAME + ".tar.gz";
         Files.copy(Path.of("target", archive), root.resolve("root").resolve(archive));
+        // An older systemd-nspawn denies Landlock by default.
         container = new ProcessBuilder("systemd-nspawn", "--boot", "--private-network", "--register=no", "--keep-unit",
+            "--system-call-filter=landlock_create_ruleset landlock_add_rule landlock_restrict_self",
             "--console=passive", "--machine=muster-" + ProcessHandle.current().pid(), "--directory=" + root)
             .redirectErrorStream(true).redirectOutput(folder.resolve("nspawn.log").toFile()).start();
     }
