@@ -18,6 +18,8 @@ import java.util.function.Supplier;
 /** One shard in SQLite or PostgreSQL. A group of operations is one transaction. */
 final class SqlBackend implements Backend
 {
+    /** Without many writes, SQLite would keep deleted texts in its files for months. */
+    private static final int SLOTS_PER_EMPTIED_LOG = 1_024;
     private static final int POSTGRES_WRITERS = 4;
     /** For the keeper, a mover, an audit and the search for due work. */
     private static final int SPARE_CONNECTIONS = 4;
@@ -184,6 +186,10 @@ final class SqlBackend implements Backend
     {
         purgeMarks(slot, nowMs);
         purgeLists(slot, nowMs);
+        if (slot % SLOTS_PER_EMPTIED_LOG == 0)
+        {
+            database.emptyLog();
+        }
     }
 
     /** Deletes the expired marks of one slot. An index on their time would slow down every write. */
