@@ -66,12 +66,13 @@ record AccountErasure(
     /** True if the database certainly has this change. A missing account or credential may also be a later one. */
     boolean isIn(final AccountRows rows)
     {
-        if (endedToken != 0)
+        final AccountRow account = keyEpoch == 0 && endedToken == 0 ? null : rows.find(accountId);
+        if (account != null && endedToken != 0)
         {
-            return tokenIn(rows).filter((it) -> it.expiresMs() == 0).isPresent();
+            // The next login deletes an ended token.
+            return tokenIn(rows).map((it) -> it.expiresMs() == 0).orElse(account.lastLoginMs() >= timeMs);
         }
-        final AccountRow account = keyEpoch == 0 ? null : rows.find(accountId);
-        return account != null && account.keyEpoch() >= keyEpoch;
+        return account != null && (isDeletion ? account.isDeleted() : account.keyEpoch() >= keyEpoch);
     }
 
     /** Makes the change again. @return false if there was nothing to do. */

@@ -117,6 +117,20 @@ class ErasuresTest
     }
 
     @Test
+    void shouldNotCheckAllLogoutsAgainAfterTheNextLogin() throws IOException
+    {
+        final Answer ada = ask(NONE, world.signUp("Ada"));
+        ask(NONE, world.endToken(ada, ada.token()));
+        world.nowMs.incrementAndGet();
+        ask(NONE, world.password("Ada", PASSWORD));
+        world.stopNodes();
+        final Path file = new ErasureFiles(world.erasures).list("").getFirst();
+        Files.writeString(file, Files.readString(file).repeat(10_000));
+
+        assertEquals(List.of(), world.start().warnings);
+    }
+
+    @Test
     void shouldUndoAPeriodAlsoInLaterRestores() throws Exception
     {
         final Answer ada = ask(NONE, world.signUp("Ada"));
