@@ -40,7 +40,7 @@ final class NodeConfigWriter
     /** The settings that are written here and may be changed. */
     static final Set<String> DEFAULTS = Set.of("node.mtu", "node.threads", "session.playerHost",
         "session.drainSettle", "session.connectionsMax", "session.addressConnectionsMax", "match.queueDir",
-        "events.file.dir", "store.url", "accounts.url", "accounts.erasureDir");
+        "events.file.dir", "store.url", "accounts.url");
 
     private static final int SECRET_BYTES = 32;
 
@@ -139,6 +139,11 @@ final class NodeConfigWriter
     private Map<String, String> allLines(final NodeSpec spec)
     {
         final Map<String, String> lines = lines(spec);
+        if (!plan.settings(spec.kind()).containsKey("accounts.url"))
+        {
+            // That is then the default, and a roll back to release 0.5 would fail on the line.
+            lines.remove("accounts.erasureDir");
+        }
         lines.putAll(plan.settings(spec.kind()));
         return lines;
     }

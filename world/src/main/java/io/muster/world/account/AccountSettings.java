@@ -1,5 +1,6 @@
 package io.muster.world.account;
 
+import io.muster.node.disk.ErasureFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.world.mail.MailSettings;
@@ -8,11 +9,15 @@ import io.muster.world.sql.DatabaseUrl;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The settings of the accounts of a world node. */
 public final class AccountSettings
 {
+    private static final Pattern SQLITE_IN_STORE = Pattern.compile("sqlite:(.*/)store/[^/]+");
+
     private static final int MIB = 1 << 20;
     /** The part of the heap that hashes leave to the node, or half of a smaller heap. */
     private static final long HEAP_RESERVE_BYTES = 96 * MIB;
@@ -46,8 +51,10 @@ public final class AccountSettings
             url().doubt().ifPresent((doubt) -> settings.warn(ErrorCode.VALUE_DOUBTFUL, "accounts.url", doubt));
         }
         passwordFile = settings.file("accounts.passwordFile", "", "file with the password of that database");
-        erasureDir = Path.of(settings.text("accounts.erasureDir", "data/erasures",
-            "directory of the deletions, bans and revocations that a restore must not undo; nodes may share it"));
+        final Matcher inStore = SQLITE_IN_STORE.matcher(String.valueOf(url));
+        erasureDir = Path.of(settings.text("accounts.erasureDir",
+            (inStore.matches() ? inStore.group(1) : "data/") + ErasureFiles.NAME,
+            "directory of the deletions, bans and revocations that a restore must not undo; beside SQLite's store"));
         tokenLifetimeMs = TimeUnit.NANOSECONDS.toMillis(settings.durationNs("accounts.tokenLifetime", "720h", "1s",
             "8760h", "time after a login for which its token is valid"));
         hashMemoryKib = (int)(settings.bytes("accounts.hashMemory", "19m", "8k", "1g",
