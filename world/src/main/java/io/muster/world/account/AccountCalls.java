@@ -168,7 +168,11 @@ final class AccountCalls
                 RefusalCode.MUTED, call.mutedUntilMs() == AccountRow.FOREVER ? 0 : call.mutedUntilMs(), ""));
         }
 
-        return change(call, (rows, account) -> rows.unlink(account.id(), credentialId));
+        return change(call, (rows, account) ->
+        {
+            Recovery.beforeUnlink(rows, account.id(), credentialId);
+            rows.unlink(account.id(), credentialId);
+        });
     }
 
     CompletableFuture<Account> changePassword(final Caller call, final byte[] oldPassword, final byte[] newPassword)
@@ -183,7 +187,7 @@ final class AccountCalls
                 {
                     rows.setPassword(locked.requirePasswordOf(account).id(), hash);
                     rows.forgetGuesses(locked.id());
-                    Recovery.byOldPassword(rows, locked.id(), call.credentialId());
+                    Recovery.byOldPassword(rows, locked, call);
                     Revocations.record(rows, locked, RefusalCode.ACCOUNT_LOGGED_OUT, clock.time());
                 }));
         }));

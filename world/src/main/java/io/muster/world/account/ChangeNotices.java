@@ -45,9 +45,12 @@ final class ChangeNotices
 
         if ((!difference.after().isEmailVerified() || admits(difference.before().id())) && mailer.admits())
         {
+            // A thief can change all else by which an operator finds an account.
+            final MailText mail =
+                text.with(String.join(" ", changes) + " The id of the account is " + difference.before().id() + ".");
             difference.before().credentials().stream().filter((it) -> it.kind() == CredentialKind.EMAIL)
                 .flatMap((it) -> Mailer.deliverable(it.subject()).stream()).forEach((address) ->
-                mailer.send(address, text.with(String.join(" ", changes)), clock.time() + LIFETIME.toMillis()));
+                mailer.send(address, mail, clock.time() + LIFETIME.toMillis()));
         }
     }
 

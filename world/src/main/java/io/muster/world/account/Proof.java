@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 import static io.muster.world.account.AccountNumber.JWT_DIGEST;
 import static io.muster.world.account.AccountNumber.JWT_EXPIRES_MS;
+import static io.muster.world.account.AccountNumber.JWT_ISSUED_MS;
 import static io.muster.world.account.AccountNumber.JWT_SEEN_MS;
 import static io.muster.world.account.AccountNumber.REVOKED_MS;
 
@@ -58,7 +59,8 @@ record Proof(CredentialKey key, long digest, long issuedMs, long expiresMs)
         AccountRefusal.require(timeMs > REVOKED_MS.in(numbers), RefusalCode.TOKEN_EXPIRED);
         if (isJwt && digest != JWT_DIGEST.in(numbers) && expiresMs >= JWT_EXPIRES_MS.in(numbers))
         {
-            rows.setNumbers(account.id(), Map.of(JWT_DIGEST, digest, JWT_SEEN_MS, nowMs, JWT_EXPIRES_MS, expiresMs));
+            rows.setNumbers(account.id(),
+                Map.of(JWT_DIGEST, digest, JWT_SEEN_MS, nowMs, JWT_ISSUED_MS, issuedMs, JWT_EXPIRES_MS, expiresMs));
         }
         return nowMs - timeMs > RECENT_MS;
     }
@@ -74,6 +76,8 @@ record Proof(CredentialKey key, long digest, long issuedMs, long expiresMs)
         final long claimedMs = issuedMs == 0 ? earlierByMs > 0 ? seenMs - earlierByMs : nowMs + 1 :
             earlierByMs > 0 ? issuedMs : issuedMs + LAST_MS_OF_SECOND;
 
-        return digest == JWT_DIGEST.in(numbers) ? Math.min(claimedMs, seenMs) : claimedMs;
+        // The issuer's clock may be ahead.
+        final boolean isBeforeSeen = issuedMs != 0 && issuedMs < JWT_ISSUED_MS.in(numbers);
+        return digest == JWT_DIGEST.in(numbers) || isBeforeSeen ? Math.min(claimedMs, seenMs) : claimedMs;
     }
 }

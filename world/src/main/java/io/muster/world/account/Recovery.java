@@ -1,7 +1,9 @@
 package io.muster.world.account;
 
 import io.muster.codecs.CredentialKind;
+import io.muster.world.link.Caller;
 
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -18,6 +20,7 @@ final class Recovery
     static void byOperator(final AccountRows rows, final long id)
     {
         remove(rows, id, (it) -> it.kind() != CredentialKind.NAME);
+        rows.setNumbers(id, Map.of(AccountNumber.FORMER_ADDRESS_MS, 0L));
     }
 
     /**
@@ -26,17 +29,32 @@ final class Recovery
      */
     static void byMail(final AccountRows rows, final long id, final long addressId)
     {
-        final long verifiedMs = rows.verifiedCredential(id) == addressId ?
-            AccountNumber.VERIFIED_MS.in(rows.numbers(id)) : 0;
-        final long sinceMs = Math.max(verifiedMs,
-            rows.credentials(id).stream().filter((it) -> it.id() == addressId).findFirst().orElseThrow().createdMs());
+        final long sinceMs =
+            sinceMs(rows, id, rows.credentials(id).stream().filter((it) -> it.id() == addressId).findFirst().get());
 
         remove(rows, id, (it) -> it.kind() == CredentialKind.DEVICE || !it.usesPassword() && it.createdMs() >= sinceMs);
     }
 
-    /** Removes all devices but the one with which the caller has logged in. */
-    static void byOldPassword(final AccountRows rows, final long id, final long ownCredentialId)
+    /** Keeps the time of an address, since a thief could link it again to make his own logins earlier ones. */
+    static void beforeUnlink(final AccountRows rows, final long id, final long credentialId)
     {
+        rows.credentials(id).stream().filter((it) -> it.id() == credentialId && it.kind() == CredentialKind.EMAIL)
+            .forEach((it) -> rows.setNumbers(id, Map.of(AccountNumber.FORMER_ADDRESS_MS, sinceMs(rows, id, it))));
+    }
+
+    private static long sinceMs(final AccountRows rows, final long id, final Credential address)
+    {
+        final Map<AccountNumber, Long> numbers = rows.numbers(id);
+        final long formerMs = AccountNumber.FORMER_ADDRESS_MS.in(numbers);
+        return formerMs != 0 ? formerMs : Math.max(address.createdMs(),
+            rows.verifiedCredential(id) == address.id() ? AccountNumber.VERIFIED_MS.in(numbers) : 0);
+    }
+
+    /** Removes all devices but the one with which the caller has logged in. */
+    static void byOldPassword(final AccountRows rows, final AccountRow account, final Caller call)
+    {
+        final long id = account.id();
+        final long ownCredentialId = Tokens.credentialOf(rows, account, call);
         remove(rows, id, (it) -> it.kind() == CredentialKind.DEVICE && it.id() != ownCredentialId);
     }
 

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
@@ -78,6 +79,27 @@ final class Tokens
     {
         final long origin = originOf(accountId, call);
         return rows.tokens(accountId).stream().anyMatch((token) -> token.origin() == origin) ? origin : 0;
+    }
+
+    /**
+     * Returns the credential of the caller's login, or 0. A connection that has resumed its user does not name it. But
+     * its login has got one of the tokens, most likely on the caller's network.
+     */
+    static long credentialOf(final AccountRows rows, final AccountRow account, final Caller call)
+    {
+        if (call.credentialId() != 0)
+        {
+            return call.credentialId();
+        }
+
+        final List<AccountRows.TokenRow> tokens =
+            rows.tokens(account.id()).stream().filter((it) -> it.keyEpoch() == account.keyEpoch()).toList();
+        final long origin = originOf(account.id(), call);
+        final boolean isOriginKnown = tokens.stream().anyMatch((it) -> it.origin() == origin);
+        final long[] credentials = tokens.stream().filter((it) -> !isOriginKnown || it.origin() == origin)
+            .mapToLong(AccountRows.TokenRow::credentialId).distinct().toArray();
+        // At the limit, the caller's token may be gone.
+        return credentials.length == 1 && tokens.size() < TOKENS_MAX ? credentials[0] : 0;
     }
 
     private static long originOf(final long accountId, final Caller call)

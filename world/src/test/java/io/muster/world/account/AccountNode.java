@@ -106,6 +106,13 @@ final class AccountNode implements WorldBackend, EventIntake
         {
             return new Answer(code, 0, "", null, 0, false, "", untilMs, detail, List.of(), 0, false);
         }
+
+        /** Returns this login as a connection knows it that has resumed the user by a key. */
+        Answer resumed()
+        {
+            return new Answer(
+                code, accountId, name, nameKey, keyEpoch, isCreated, token, untilMs, detail, credentials, 0, isStale);
+        }
     }
 
     record Revoked(long commandId, long accountId, int keyEpoch, RefusalCode code)

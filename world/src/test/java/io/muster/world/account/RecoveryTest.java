@@ -117,6 +117,56 @@ class RecoveryTest
     }
 
     @Test
+    void shouldRemoveTheLoginOfAThiefWhoHasLinkedTheAddressAgain() throws JOSEException
+    {
+        final Answer ada = expect(NONE, world.login(EMAIL, true, "Ada", ADA, PASSWORD));
+        verify(ada);
+        final Credential address = expect(NONE, world.link(ada, JWT, "", jwt("eve", true))).credentials().stream()
+            .filter((it) -> it.kind() == EMAIL).findFirst().orElseThrow();
+        pass(1);
+        expect(NONE, world.unlink(ada, address));
+        expect(NONE, world.link(ada, EMAIL, ADA, PASSWORD));
+
+        expect(NONE, world.reset(ADA, askForReset(), NEW_PASSWORD));
+
+        pass(1);
+        expect(RefusalCode.ACCOUNT_UNKNOWN, loginBy(jwt("eve", true)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void shouldKeepTheDeviceOfAGuestWhoHasReconnectedUnlessItMayBeAnother(final boolean hasThief)
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        expect(NONE, world.link(ada, EMAIL, ADA, PASSWORD));
+        expect(NONE, world.link(ada, DEVICE, "", secretOf("thief")));
+        if (hasThief)
+        {
+            expect(NONE, world.login(DEVICE, false, "", "", secretOf("thief")));
+        }
+
+        expect(NONE, world.changePassword(ada.resumed(), PASSWORD, NEW_PASSWORD));
+
+        expect(hasThief ? RefusalCode.ACCOUNT_UNKNOWN : NONE, world.login(DEVICE, false, "", "", secretOf("phone")));
+        expect(RefusalCode.ACCOUNT_UNKNOWN, world.login(DEVICE, false, "", "", secretOf("thief")));
+    }
+
+    @Test
+    void shouldEndTheJwtsOfAnIssuerWhoseClockIsAhead() throws JOSEException
+    {
+        pass(30);
+        final String older = jwt("ada", true);
+        pass(1);
+        final String newer = jwt("ada", true);
+        pass(-31);
+        expect(NONE, world.login(JWT, true, "Ada", "", older));
+
+        expect(NONE, world.logOutEverywhere(expect(NONE, loginBy(newer))));
+
+        List.of(older, newer).forEach((it) -> expect(TOKEN_EXPIRED, loginBy(it)));
+    }
+
+    @Test
     void shouldRemoveTheLoginsOfAStrangerWhoHasSignedUpWithTheAddress() throws JOSEException
     {
         final Answer stranger = expect(NONE, world.login(EMAIL, true, "Eve", ADA, PASSWORD));
@@ -167,6 +217,7 @@ class RecoveryTest
         assertEquals(ChangeNotices.HOURLY_MAX + 1, notices.size());
         assertTrue(notices.getFirst().matches("mail to " + ADA + ".*A device was added.*"), notices::toString);
         assertTrue(notices.getLast().matches("mail to " + ADA + ".*address was removed.*"), notices::toString);
+        assertTrue(notices.getLast().contains("The id of the account is " + ada.accountId()), notices::toString);
     }
 
     @Test
