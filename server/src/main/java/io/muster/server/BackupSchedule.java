@@ -1,6 +1,7 @@
 package io.muster.server;
 
 import io.muster.master.MasterMemory;
+import io.muster.node.Await;
 import io.muster.node.alert.AlertKind;
 import io.muster.node.alert.NodeAlerts;
 import io.muster.node.error.CodedException;
@@ -43,6 +44,7 @@ final class BackupSchedule implements AutoCloseable
     private static final long PAUSE_MS = TimeUnit.MINUTES.toMillis(5);
     /** A command that hangs is ended after this time, since it would prevent all later backups. */
     private static final long COMMAND_HOURS_MAX = 12;
+    private static final long LAST_UPLOAD_MS = TimeUnit.SECONDS.toMillis(ServerPlan.STOP_S / 3);
     private static final long LOG_MS_MAX = 5_000;
     /** The exit status after SIGKILL. */
     private static final int KILLED = 137;
@@ -136,6 +138,22 @@ final class BackupSchedule implements AutoCloseable
         }
     }
 
+    /** A server often stops in order to move, by a restore on another machine. An upload sends the erasures first. */
+    private void saveErasures()
+    {
+        try
+        {
+            thread.join();
+            attempt(this::copyErasures);
+            uploadIfMissing();
+        }
+        catch (final InterruptedException late)
+        {
+            System.err.println(ErrorCode.SERVER_BACKUP_FAILED.exception(
+                "the last upload has not ended in time; run muster backup upload").report());
+        }
+    }
+
     private static void attempt(final Runnable reading)
     {
         try
@@ -148,15 +166,20 @@ final class BackupSchedule implements AutoCloseable
         }
     }
 
+    private void copyErasures()
+    {
+        if (kept.lastGood().isPresent() && new BackupFolder(kept.dir()).keepErasuresOf(plan.data()))
+        {
+            uploaded = null;
+        }
+    }
+
     /** Returns the problem, or null. */
     private synchronized String backUpIfDue() throws InterruptedException
     {
         try
         {
-            if (kept.lastGood().isPresent() && new BackupFolder(kept.dir()).keepErasuresOf(plan.data()))
-            {
-                uploaded = null;
-            }
+            copyErasures();
             // The time of the files counts, so a restart does not change the schedule. A time in the future means that
             // the clock was set back.
             if (kept.lastGood().isPresent() && Math.abs(System.currentTimeMillis() - kept.lastGoodMs()) < intervalMs)
@@ -288,5 +311,13 @@ final class BackupSchedule implements AutoCloseable
         stop.countDown();
         thread.interrupt();
         budget.close();
+        if (intervalMs > 0)
+        {
+            final Thread last = Thread.ofPlatform().daemon().name("last-upload").start(this::saveErasures);
+            if (!Await.within(LAST_UPLOAD_MS, () -> !last.isAlive()))
+            {
+                last.interrupt();
+            }
+        }
     }
 }

@@ -1,9 +1,12 @@
 package io.muster.console.backup;
 
 import io.muster.console.command.MusterCommand;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.recording.ReplicaFiles;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.disk.ErasureFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.platform.FileModes;
 import io.muster.node.settings.MasterMembers;
 import io.muster.operations.progress.ProgressLine;
 import io.muster.replay.backup.BackupDamage;
@@ -26,6 +29,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,15 +135,17 @@ public final class RestoreCommand implements MusterCommand
         final long timeMaxMs = end == null || end.time == null ? Long.MAX_VALUE : timeMs(end.time);
         final TargetDirectories targets = new TargetDirectories(into, MasterMembers.parse(memberList));
         targets.check(isSetAside);
-        if (!s3.isBucket(source))
-        {
-            return restore(source, targets, positionMax, timeMaxMs);
-        }
         final boolean isNew = !Files.exists(into);
         try
         {
-            return s3.withCopy(source, into.resolve("download.partial"), out,
-                (copy) -> restore(copy, targets, positionMax, timeMaxMs));
+            DurableFiles.createDirectories(into, FileModes.attributes(into, FileModes.PRIVATE_FOLDER));
+            return !s3.isBucket(source) ? restore(source, targets, positionMax, timeMaxMs) :
+                s3.withCopy(source, into.resolve("download.partial"), out,
+                    (copy) -> restore(copy, targets, positionMax, timeMaxMs));
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot create " + into + ": " + ex, ex);
         }
         finally
         {
@@ -170,13 +176,19 @@ public final class RestoreCommand implements MusterCommand
             VersionCopies.missing(backup, point.engine().versions().names()).forEach((version) ->
                 out.println("Lacks     the version " + version + "; if it is current, deploy again after the start"));
             store.ifPresent((target) -> target.describe(out));
+            final ErasureFiles erasures = ErasureFiles.in(into);
+            final ErasureFiles copied = ErasureFiles.in(backup.toAbsolutePath().normalize().getParent());
+            if (!isUndoing && !Files.exists(erasures.dir()) && !Files.exists(copied.dir()))
+            {
+                out.println("Lacks     a record of erasures; deletions and bans since the backup need its files in " +
+                    erasures.dir());
+            }
             if (isDryRun)
             {
                 out.println("Nothing was written.");
                 return 0;
             }
-            final ErasureFiles erasures = ErasureFiles.in(into);
-            if (ErasureFiles.in(backup.toAbsolutePath().normalize().getParent()).copyTo(erasures))
+            if (copied.copyTo(erasures))
             {
                 out.println("Restored  " + erasures.dir());
             }
@@ -204,6 +216,10 @@ public final class RestoreCommand implements MusterCommand
                     "directory conf. See docs/operating/backup.md#on-a-new-machine");
             }
             out.println("The new cluster has the history " + Long.toHexString(history.id()) + ".");
+            if (point.engine().settings().level().inForce() < FeatureLevel.NEWEST && !isUndoing)
+            {
+                out.println("Start this release once before an earlier one, which repeats no deletions and bans.");
+            }
             out.println("Next: make each directory master.dir of its master, and start all masters. " +
                 "In the directory of a server, start muster serve.");
         }

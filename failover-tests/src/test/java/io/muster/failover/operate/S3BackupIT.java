@@ -87,7 +87,6 @@ class S3BackupIT
             final Path uploaded = new BackupFolder(operator.data().resolve("backups")).newest();
             server.start("--first-port " + ports.port(0)).awaitReady();
             operator.run("account ban " + cheaterId + " --reason cheats --yes");
-            operator.run("backup run --to data/backups");
             server.down();
             operator.run("backup upload " + uploaded + " --to " + URL + s3);
 

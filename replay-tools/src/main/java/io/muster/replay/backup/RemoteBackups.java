@@ -97,6 +97,11 @@ public final class RemoteBackups implements AutoCloseable
         {
             throw ErrorCode.OPTION_INVALID.exception(backup + " needs the name that backup run gave it");
         }
+        if (keys.recipient().isEmpty() && !store.list(IS_OURS.and((key) -> key.endsWith(".age"))).isEmpty())
+        {
+            throw ErrorCode.CONFIG_MISSING.exception(
+                url + " has encrypted backups; name their recipient, or give plain copies another prefix");
+        }
         new RemoteErasures(store, keys).upload(ErasureFiles.in(backup.toAbsolutePath().getParent()));
         final RemoteBackup before = withRecipient(name, manifest, store.list(IS_OURS));
         if (before.objects().containsKey(before.manifestKey()) && !Arrays.equals(

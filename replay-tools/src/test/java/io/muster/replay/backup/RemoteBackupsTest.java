@@ -222,6 +222,7 @@ class RemoteBackupsTest
         assertNull(BackupDamage.find(second.download(name(1), dir.resolve("plain"))));
         assertNull(BackupDamage.find(first.download(name(2), dir.resolve("one"))));
         assertError(ErrorCode.CONFIG_MISSING, () -> remote.download("", dir.resolve("none")));
+        assertError(ErrorCode.CONFIG_MISSING, () -> remote.upload(make(4, "a", "same version"), 3));
         assertError(ErrorCode.CONFIG_MALFORMED, () -> first.download("", dir.resolve("wrong")));
 
         second.prune(1);
