@@ -284,7 +284,7 @@ public enum ErrorCode
     LOGINS_TOO_MANY(315, ErrorCode.REFUSED, "too many requests with an invalid token came from this address",
         "wait for the given time"),
     CONFIRMATION_MISSING(323, ErrorCode.REQUEST, "the command needs a confirmation, and there is no terminal",
-        "repeat it with --yes, or with the --confirm that the message names"),
+        "repeat it with the --confirm that the message names, or else with --yes"),
     KEY_REUSED(324, ErrorCode.REFUSED, "an operation with the same idempotency key and other contents exists",
         "use a new key for a new operation"),
     ENDED_OTHERWISE(325, ErrorCode.OTHER_RESULT, "an operation ended with another result than requested", ""),
