@@ -88,7 +88,7 @@ public final class ScriptedMaster
             .instanceId(instanceId).gameNodeId(instanceId == 0 ? 0 : 9).attachment(attachment)
             .putGameType(instanceId == 0 ? new byte[16] : CONNECT_FOUR, 0)
             .seat((short)1).seatsMax((short)2).resumed(BooleanType.TRUE)
-            .clusterId(CLUSTER_ID).keyGeneration(userId + 1).encodedLength());
+            .clusterId(CLUSTER_ID).keyGeneration(userId + 1).clientTag(0).encodedLength());
     }
 
     public void refusedUser(final long connectionId, final RefusalCode code)

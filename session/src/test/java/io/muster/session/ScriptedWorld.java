@@ -140,7 +140,7 @@ public final class ScriptedWorld
         fixture.backend.enqueueEvent(buffer, new UserEnteredEncoder().wrapAndApplyHeader(buffer, 0, header)
             .connectionId(connectionId).userId(userId).attachment(1).resumed(BooleanType.FALSE)
             .clusterId(ScriptedMaster.CLUSTER_ID).keyGeneration(userId + 1).accountId(ACCOUNT_ID).keyEpoch(KEY_EPOCH)
-            .encodedLength());
+            .clientTag(0).encodedLength());
     }
 
     /** Logs a player in to the account, and returns its Welcome. */
