@@ -6,7 +6,8 @@ final class TicketFacts
     /** Tickets with a lower event number have ended. */
     long epoch;
     long ratingKey;
-    int clientTag;
+    /** Has 16 bits, since each connection has such an object. */
+    char clientTag;
     /** The match whose seat the user waits for, or 0. */
     long matchId;
     /** The last match that gave it a seat on this connection, or 0. */

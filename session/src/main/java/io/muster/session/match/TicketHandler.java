@@ -343,7 +343,7 @@ public final class TicketHandler implements Feature
     public void onUserEntered(final Player player, final UserEnteredDecoder event)
     {
         factsOf(player).ratingKey = event.ratingKey();
-        factsOf(player).clientTag = event.clientTag();
+        factsOf(player).clientTag = (char)event.clientTag();
         factsOf(player).keepsTicket = event.keepsTicket() == BooleanType.TRUE;
         onChanged(player, event.ticketEpoch(), event.matchId());
     }
