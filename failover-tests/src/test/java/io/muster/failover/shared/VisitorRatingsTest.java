@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -50,7 +51,7 @@ class VisitorRatingsTest
         final String ranks = "rank " + winner.player().userId() + "=1 " + loser.player().userId() + "=2";
         winner.player().input(Puppet.bytesOf(ranks), 0, ranks.length());
         players.await(() -> operator.cluster().nodes(ProcessKind.MATCH).stream().allMatch((node) ->
-            operator.folder().resolve("data/ratings/" + node.name() + ".txt").toFile().length() > 0));
+            hasTheWin(operator.folder().resolve("data/ratings/" + node.name() + ".txt"))));
         final Identity identity = players.identity(winner);
         logOut(winner);
 
@@ -60,8 +61,13 @@ class VisitorRatingsTest
         final NodeSpec node = operator.cluster().nodes(ProcessKind.MATCH).getFirst().spec();
         final String backup = operator.run("backup run --to " + folder.resolve("backups") + " --ratings http://" +
             node.host() + ":" + node.statusPort()).lines().findFirst().orElseThrow().split(" ")[1];
-        assertTrue(Files.readString(Path.of(backup, "ratings/ratings.txt")).contains(" 1662."));
+        assertTrue(hasTheWin(Path.of(backup, "ratings/ratings.txt")));
         operator.run("queue delete rated");
+    }
+
+    private static boolean hasTheWin(final Path ratings)
+    {
+        return assertDoesNotThrow(() -> Files.readString(ratings)).contains(" 1662.");
     }
 
     private TestPlayer submit(final TestPlayer visitor)
@@ -73,6 +79,7 @@ class VisitorRatingsTest
 
     private long ratingOf(final TestPlayer visitor)
     {
+        players.await(visitor::isWelcome, visitor);
         submit(visitor);
         final AtomicReference<JsonNode> ticket = new AtomicReference<>();
         players.await(() -> ticket.updateAndGet((earlier) ->
