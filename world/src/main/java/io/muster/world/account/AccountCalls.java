@@ -220,10 +220,18 @@ final class AccountCalls
 
     CompletableFuture<Account> delete(final Caller call)
     {
+        final long nowMs = clock.time();
+
         return once(call, () -> changeOnce(call, (rows, account) ->
         {
             HeldCredentials.hold(rows, account.id(), call.mutedUntilMs(), clock.time());
             Deletions.begin(rows, account, clock.time());
+        }).whenComplete((account, error) ->
+        {
+            if (error == null && call.mutedUntilMs() > nowMs)
+            {
+                database.erasures.add(AccountErasure.ofHold(nowMs, account.id(), call.mutedUntilMs()));
+            }
         }));
     }
 

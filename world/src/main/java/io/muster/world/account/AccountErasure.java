@@ -38,6 +38,12 @@ record AccountErasure(
             .filter((it) -> isRevoked || !unlinked.isEmpty());
     }
 
+    /** Returns the hold of a muted account's credentials, just before its deletion; or with 0, the end of any hold. */
+    static AccountErasure ofHold(final long timeMs, final long accountId, final long untilMs)
+    {
+        return new AccountErasure(timeMs, accountId, 0, untilMs, false, false, 0, List.of());
+    }
+
     static AccountErasure of(final long[] numbers)
     {
         return new AccountErasure(numbers[0], numbers[1], (int)numbers[2], numbers[3], numbers[4] != 0,
@@ -79,6 +85,14 @@ record AccountErasure(
     boolean applyTo(final AccountRows rows)
     {
         final AccountRow account = rows.findLocked(accountId);
+        if (account != null && equals(ofHold(timeMs, accountId, banUntilMs)))
+        {
+            if (!account.isDeleted())
+            {
+                HeldCredentials.hold(rows, accountId, banUntilMs, timeMs);
+            }
+            return banUntilMs == 0 && rows.release(accountId);
+        }
         if (account == null || account.isDeleted())
         {
             return false;

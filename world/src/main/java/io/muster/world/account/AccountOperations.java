@@ -122,7 +122,14 @@ public final class AccountOperations
                 Revocations.record(rows, account, RefusalCode.ACCOUNT_LOGGED_OUT, clock.time());
             }
             setBan(rows, id, "", 0);
-        }).whenComplete((account, error) -> revocations.send(id));
+        }).whenComplete((account, error) ->
+        {
+            if (error == null && (account.state() == AccountState.DELETING || account.state() == AccountState.DELETED))
+            {
+                changes.database().erasures.add(AccountErasure.ofHold(clock.time(), id, 0));
+            }
+            revocations.send(id);
+        });
     }
 
     private static void setBan(final AccountRows rows, final long id, final String reason, final long untilMs)

@@ -230,7 +230,7 @@ abstract class AccountContract
         expect(NONE, world.device("phone", "Eve"));
     }
 
-    private static Outbox.Encoding muted(final long untilMs, final Outbox.Encoding call)
+    static Outbox.Encoding muted(final long untilMs, final Outbox.Encoding call)
     {
         return (buffer, header) ->
         {

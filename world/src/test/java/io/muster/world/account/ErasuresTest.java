@@ -131,6 +131,23 @@ class ErasuresTest
     }
 
     @Test
+    void shouldHoldAndFreeTheCredentialsOfDeletedAccountsAgain() throws Exception
+    {
+        final Answer muted = ask(NONE, world.device("muted", "Ada"));
+        final long pardoned = ask(NONE, world.device("pardoned", "Bob")).accountId();
+        operator().ban(pardoned, "", 0).join();
+        operator().delete(pardoned).join();
+        backUp();
+        ask(NONE, AccountContract.muted(world.nowMs.get() + 60_000, world.delete(muted)));
+        operator().unban(pardoned).join();
+
+        restore();
+
+        ask(RefusalCode.ACCOUNT_BANNED, world.device("muted", "Cid"));
+        ask(NONE, world.device("pardoned", "Dan"));
+    }
+
+    @Test
     void shouldUndoAPeriodAlsoInLaterRestores() throws Exception
     {
         final Answer ada = ask(NONE, world.signUp("Ada"));
