@@ -129,11 +129,14 @@ public final class TestSummary
         }
     }
 
-    /** Returns the classes that have ended without a failure or a skip, as patterns for Failsafe. */
+    /**
+     * Returns the classes that have ended without a failure or a skip, as patterns for Failsafe. A suite is never among
+     * them: each lane writes a report for it, and the results of its tests are in other reports.
+     */
     List<String> passedClasses()
     {
         return endedClasses.stream().filter((name) -> !name.contains("$") && !unprovenClasses.contains(name))
-            .map((name) -> name.replace('.', '/') + ".java").toList();
+            .filter((name) -> !name.contains(".suite.")).map((name) -> name.replace('.', '/') + ".java").toList();
     }
 
     /** A log of CI may keep only its end, so the summary has the start of the message and the project's frames. */

@@ -75,6 +75,7 @@ class TestSummaryTest
         report("GoodIT", 1, "");
         report("GoodIT$Inner", 1, "");
         report("InterruptedIT$Inner", 1, "");
+        report("suite.SharedIT", 1, "");
         report("LossIT", 1, "");
         report("LossIT$Inner", 1, "<failure>lost 3</failure>");
         report("DiskIT", 1, "<skipped message='needs root'/>");
