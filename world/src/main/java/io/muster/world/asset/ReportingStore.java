@@ -16,13 +16,13 @@ import io.muster.world.store.ListPage;
 import io.muster.world.store.ListRange;
 import io.muster.world.store.NewEntry;
 import io.muster.world.store.OwnerState;
+import io.muster.world.store.Read;
 import io.muster.world.store.Retention;
 import io.muster.world.store.Store;
 import io.muster.world.store.Write;
 import io.muster.world.store.WriteOutcome;
 
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -53,7 +53,7 @@ public record ReportingStore(Store store, Outbox outbox) implements Store
         {
             final boolean mayBeNews = outcome.earlier() != null || outcome.isWatched() ||
                 commit.entries() > 0 && outcome.code() == RefusalCode.NONE ||
-                outcome.code() == RefusalCode.STORE_AWAY && (commit.entries() > 0 || mayBeWatched(commit.changes()));
+                outcome.code() == RefusalCode.STORE_AWAY && (commit.entries() > 0 || mayBeWatched(commit.allChanges()));
             if (mayBeNews && Owners.isAccount(commit.owner()) && (outcome.isHeld() || !commit.isOfPlayer()))
             {
                 report(outbox, commit.owner(), outcome.entry());
@@ -94,11 +94,9 @@ public record ReportingStore(Store store, Outbox outbox) implements Store
     }
 
     @Override
-    public CompletableFuture<OwnerState> read(
-        final long owner, final long fence, final Set<Long> collections, final Set<String> assets,
-        final Set<Long> readOnly)
+    public CompletableFuture<OwnerState> read(final Read read)
     {
-        return store.read(owner, fence, collections, assets, readOnly);
+        return store.read(read);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.muster.world.link.Outbox;
 import io.muster.world.store.Change;
 import io.muster.world.store.Document;
 import io.muster.world.store.OwnerState;
+import io.muster.world.store.Read;
 import io.muster.world.store.Store;
 import io.muster.world.store.Write;
 import io.muster.world.store.WriteOutcome;
@@ -170,7 +171,8 @@ public final class NodeRequests
             store.read(owner, 0, collections, assets) :
             releases.getOrDefault(owner, CompletableFuture.completedFuture(null))
             .thenCompose((ignored) -> beforeSeat.apply(owner))
-            .thenCompose((mayLoad) -> mayLoad ? store.read(owner, fence, collections, assets, readOnly) :
+            .thenCompose((mayLoad) -> mayLoad ?
+                store.read(new Read(owner, fence, collections, assets, readOnly, Map.of())) :
             CompletableFuture.completedFuture(OwnerState.refused(RefusalCode.SAVE_PENDING)));
         if (packet.isWatching() != BooleanType.TRUE)
         {

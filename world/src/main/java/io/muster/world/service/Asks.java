@@ -59,7 +59,7 @@ record Asks(ServiceParts parts)
     {
         final Posed posed = Posed.of(ask);
         return new Request(
-            ask.account(), Trigger.ASKED, ask.name(), posed.value, Request.KEYS, ask.id(), null, false, posed);
+            ask.account(), Trigger.ASKED, ask.name(), posed.value, Request.KEYS, ask.id(), null, null, false, posed);
     }
 
     /**
@@ -91,7 +91,7 @@ record Asks(ServiceParts parts)
     CompletableFuture<Reply> resume(final long owner, final StoredTask ask)
     {
         return complete(owner, ask, false).thenApply((answer) -> isDecided(ask.task(), answer) ? Reply.OVER :
-            new Reply(answer.code(), answer.text(), answer.callId(), false, false));
+            new Reply(answer.code(), answer.text(), answer.callId()));
     }
 
     /** Refunds a question, unless it has its answer. */
@@ -104,7 +104,7 @@ record Asks(ServiceParts parts)
     /** A guild that has ended runs no method, but may have answered before. */
     private CompletableFuture<Reply> complete(final long owner, final StoredTask ask, final boolean isOfPlayer)
     {
-        return parts.lanes.submit(requestOf(ask.task()))
+        return parts.calls.submit(requestOf(ask.task()))
             .thenCompose((reply) -> reply.code() == RefusalCode.OWNER_DELETED ?
             refuse(ask.task(), RefusalCode.RECEIVER_UNKNOWN, "") : Futures.of(reply))
             .thenCompose((reply) -> !isDecided(ask.task(), reply) ?
@@ -120,7 +120,7 @@ record Asks(ServiceParts parts)
     /** Stores a refusal at the shared owner, or finds its earlier reply. An erased owner decides nothing. */
     private CompletableFuture<Reply> refuse(final Task ask, final RefusalCode code, final String text)
     {
-        final Reply refusal = new Reply(code, text, ask.callId(), false, false);
+        final Reply refusal = new Reply(code, text, ask.callId());
         final long digest = requestOf(ask).digest();
         return parts.store.commit(
             Commit.of(ask.account()).with(Request.receiptOf(Request.KEYS, ask.id(), refusal.toReceipt(digest))))

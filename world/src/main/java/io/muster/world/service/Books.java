@@ -48,7 +48,7 @@ record Books(List<Document> documents)
 
     static Books of(final OwnerState state)
     {
-        return new Books(state.documents().stream().filter((it) -> it.collection() == StoreLimits.SERVICES).toList());
+        return new Books(state.documentsOf(StoreLimits.SERVICES));
     }
 
     /** A deleted owner has no documents. The future fails if the store is away. */
@@ -98,11 +98,16 @@ record Books(List<Document> documents)
         return DueNames.dueMsOf(StoreLimits.SERVICES, document.name());
     }
 
+    /** True for a waiting document that is no timer, offer or job. */
+    static boolean isDelivery(final Document waiting)
+    {
+        return DueNames.keyOf(waiting.name()).startsWith("w") && !DueNames.isAlarm(waiting);
+    }
+
     /** Returns a document, which has the version ABSENT if it does not exist. */
     Document get(final String name)
     {
-        return documents.stream().filter((it) -> it.name().equals(name)).findFirst()
-            .orElse(new Document(StoreLimits.SERVICES, name, StoreLimits.ABSENT, new byte[0]));
+        return Document.find(documents, StoreLimits.SERVICES, name);
     }
 
     boolean has(final String name)
@@ -113,7 +118,8 @@ record Books(List<Document> documents)
     /** Returns the documents with a {@link Task}, the earliest first. */
     List<Document> waiting()
     {
-        return documents.stream().filter((it) -> dueMsOf(it) != Long.MAX_VALUE).toList();
+        return documents.isEmpty() ? documents :
+            documents.stream().filter((it) -> dueMsOf(it) != Long.MAX_VALUE).toList();
     }
 
     /** Returns the tasks without the alarms, in the order in which they are done. */

@@ -6,9 +6,9 @@ import io.muster.node.metrics.DurationHistogram;
 import io.muster.node.metrics.MetricsText;
 
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
-/** The results and durations of the calls that this node has served, by method. Thread-safe. */
+/** The results and durations of the calls that this node has served, by method. Any thread may read them. */
 public final class CallStatistics
 {
     /** The label of calls whose method does not exist. */
@@ -17,14 +17,14 @@ public final class CallStatistics
     /** An author may put anything into a code. Beyond this number for one method, codes count as CALL_DECLINED. */
     private static final int CODES_MAX = 32;
 
-    private final Map<String, MethodCounts> rows = new TreeMap<>();
+    private final Map<String, MethodCounts> rows = new ConcurrentSkipListMap<>();
 
     private static final class MethodCounts
     {
-        final Map<String, Long> results = new TreeMap<>();
+        final Map<String, Long> results = new ConcurrentSkipListMap<>();
         final DurationHistogram metric =
             new DurationHistogram("muster_service_call_seconds", "time from the start of a call to its commit");
-        long totalNs;
+        volatile long totalNs;
     }
 
     /** One series begins at 0, so that both metrics exist before the first call. */
@@ -33,7 +33,7 @@ public final class CallStatistics
         rows.computeIfAbsent(UNKNOWN, (same) -> new MethodCounts()).results.put(RefusalCode.METHOD_UNKNOWN.name(), 0L);
     }
 
-    synchronized void count(final String method, final Reply reply, final long durationNs)
+    void count(final String method, final Reply reply, final long durationNs)
     {
         final MethodCounts row = rows.computeIfAbsent(method, (same) -> new MethodCounts());
         final boolean isOwnCode = reply.code() == RefusalCode.CALL_DECLINED &&
@@ -45,13 +45,13 @@ public final class CallStatistics
     }
 
     /** Adds the counts of a method by result, and the sum of its durations. */
-    synchronized void describe(final String method, final ObjectNode json)
+    void describe(final String method, final ObjectNode json)
     {
         final MethodCounts row = rows.getOrDefault(method, new MethodCounts());
         row.results.forEach(json.put("totalMs", row.totalNs / 1e6).putObject("results")::put);
     }
 
-    public synchronized void writeTo(final MetricsText text)
+    public void writeTo(final MetricsText text)
     {
         rows.forEach((method, row) ->
         {

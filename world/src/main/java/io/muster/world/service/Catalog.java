@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * The methods that the game nodes offer. The store keeps them too, so that hooks wait and checks refuse while all game
- * nodes are down, even after a restart of this node. Only the agent changes the catalog; any thread may read it.
+ * nodes are down, even after a restart of this node. Any thread may read the methods and their nodes.
  */
 final class Catalog
 {
@@ -48,12 +48,11 @@ final class Catalog
     /** For each hook, if one of the methods is for it. */
     private List<Boolean> hooks;
     private volatile Map<Integer, Offer> live = Map.of();
-    private volatile List<Method> stored;
-    private volatile List<Method> loaded;
+    private List<Method> stored;
     private List<Boolean> switched = List.of(false, false, false);
     private CompletableFuture<?> access = Futures.DONE;
     private long accessNs;
-    private volatile long release;
+    private long release;
 
     /** @param name as in RunCall. */
     record Method(Trigger trigger, String name, String label, String schedule, String zone)
@@ -92,7 +91,21 @@ final class Catalog
     /** Returns null if there is no such method. */
     Method find(final Trigger trigger, final String name)
     {
-        return methods().stream().filter((it) -> it.isFor(trigger, name)).findFirst().orElse(null);
+        for (final Method method : methods())
+        {
+            if (method.isFor(trigger, name))
+            {
+                return method;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the name of a request's method for the ledger and the statistics. */
+    String labelOf(final Request request)
+    {
+        final Method method = find(request.trigger(), request.name());
+        return method == null ? CallStatistics.UNKNOWN : method.label;
     }
 
     /** Returns a number that changes with the code and the balance data that run. It is 0 without a game node. */
@@ -171,17 +184,6 @@ final class Catalog
     /** Reads the stored catalog once, and stores and announces each change. */
     void poll(final long nowNs)
     {
-        if (loaded != null)
-        {
-            if (offers.values().stream().allMatch((it) -> it.version == Keyword.NONE))
-            {
-                offers.put(STORED, new Offer(Keyword.NONE, loaded, nowNs, false, 0));
-                update();
-            }
-            switched = hooksOf(loaded).contains(true) ? List.of() : switched;
-            stored = loaded;
-            loaded = null;
-        }
         if (methods != null && !hooks.equals(switched))
         {
             switchHooks();
@@ -190,7 +192,8 @@ final class Catalog
             (accessNs == 0 || nowNs - accessNs >= RETRY_NS))
         {
             accessNs = nowNs;
-            access = stored == null ? load() : save(methods);
+            access = stored == null ?
+                Books.read(store, Books.CLUSTER).thenAccept((books) -> onLoaded(books, nowNs)) : save(methods);
         }
     }
 
@@ -208,14 +211,15 @@ final class Catalog
             .hasLogins(flag.apply(0)).hasResults(flag.apply(1)).checksTickets(flag.apply(2)).limit());
     }
 
-    private CompletableFuture<?> load()
+    private void onLoaded(final Books books, final long nowNs)
     {
-        return Books.read(store, Books.CLUSTER).thenAccept((books) ->
+        stored = books.has(DOCUMENT) ? List.of(Task.read(books.get(DOCUMENT).contents(), Method[].class)) : List.of();
+        if (offers.values().stream().allMatch((it) -> it.version == Keyword.NONE))
         {
-            loaded = books.has(DOCUMENT) ? List.of(Task.read(books.get(DOCUMENT).contents(), Method[].class)) :
-                List.of();
-            outbox.wake();
-        });
+            offers.put(STORED, new Offer(Keyword.NONE, stored, nowNs, false, 0));
+            update();
+        }
+        switched = hooksOf(stored).contains(true) ? List.of() : switched;
     }
 
     private CompletableFuture<?> save(final List<Method> all)

@@ -4,7 +4,6 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
 import io.muster.codecs.world.Owners;
 import io.muster.world.link.ReadRefusal;
-import io.muster.world.store.Commit;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +19,7 @@ record Closings(ServiceParts parts, Consumer<String> warnings)
     /** The future fails if this must be repeated. */
     CompletableFuture<Void> settle(final long accountId)
     {
+        parts.copies.take(accountId);
         return Books.readWithInbox(parts.store, accountId).thenCompose((first) ->
         {
             Futures.require(parts.catalog.isKnown() ? RefusalCode.NONE : RefusalCode.SERVICES_AWAY);
@@ -33,7 +33,7 @@ record Closings(ServiceParts parts, Consumer<String> warnings)
     private CompletableFuture<Void> close(final long accountId, final Books books)
     {
         return books.has(Books.CLOSED) ? Futures.DONE :
-            parts.deliveries.commit(Commit.of(accountId, Books.touch(Books.CLOSED), Books.touch(Books.FENCE)));
+            parts.commit(accountId, Books.touch(Books.CLOSED), Books.touch(Books.FENCE));
     }
 
     private CompletableFuture<Void> runHook(final long accountId, final Books books)
@@ -54,7 +54,7 @@ record Closings(ServiceParts parts, Consumer<String> warnings)
             it.trigger() == null && it.task().kind() != Task.Sort.ARRIVED || it.task().account() == 0 ? Futures.DONE :
             (it.trigger() == null ? parts.gifts.giveBack(it.task().account(), it.task()) :
             parts.inboxes.giveBack(it.task().account(), accountId, it.task()))
-            .thenCompose((ignored) -> parts.deliveries.commit(Commit.of(accountId, Books.delete(it.document())))))
+            .thenCompose((ignored) -> parts.commit(accountId, Books.delete(it.document()))))
             .thenRun(() -> all.stream().filter((it) -> it.trigger() == Trigger.ACCOUNT_DELETED)
             .forEach((hook) -> giveUp(accountId, hook)))
             .thenCompose((ignored) -> Futures.each(all, (it) -> it.trigger() != null || it.isInInbox() ?

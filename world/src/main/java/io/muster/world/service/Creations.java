@@ -13,12 +13,12 @@ import io.muster.world.link.ReadRefusal;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Has the master create the instances that calls ask for. Thread-safe.
+ * Has the master create the instances that calls ask for.
  * <p>
  * A call may have taken a price for its instance. So the task stays in the store until the master knows if the player
  * has got its seat, and becomes the call's send for a failure if not. The master applies the id of a task once, and
@@ -32,7 +32,7 @@ final class Creations
     /** The pauses double up to this time. Then the task is put off, so that the owner's other work goes on. */
     private static final long PAUSE_MS_MAX = 4_000;
 
-    private final Map<Long, CompletableFuture<RefusalCode>> outcomes = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<RefusalCode>> outcomes = new HashMap<>();
     private final ServiceParts parts;
 
     Creations(final ServiceParts parts)
@@ -68,7 +68,7 @@ final class Creations
         else if (!outcome.isDone())
         {
             parts.outbox.command(command);
-            parts.pauses.of(pauseMs).thenRun(() -> ask(command, outcome, 2 * pauseMs));
+            parts.agent.pause(pauseMs).thenRun(() -> ask(command, outcome, 2 * pauseMs));
         }
     }
 

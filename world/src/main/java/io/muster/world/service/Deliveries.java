@@ -7,26 +7,20 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportScoreEncoder;
 import io.muster.codecs.WriteResult;
 import io.muster.codecs.world.StoreLimits;
-import io.muster.world.debt.Debts;
-import io.muster.world.leaderboard.LeaderboardChanges;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.Change;
-import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
-import io.muster.world.store.DueNames;
-import io.muster.world.store.Store;
 import io.muster.world.store.Write;
 import io.muster.world.store.WriteOutcome;
 import io.muster.world.stream.EventType;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,56 +29,57 @@ final class Deliveries
 {
     private static final long SCORE_WAIT_MS = 5_000;
 
-    private final Map<Long, CompletableFuture<Void>> lastTurns = new ConcurrentHashMap<>();
-    private final Set<String> underWay = ConcurrentHashMap.newKeySet();
-    private final ServiceParts parts;
-    private final Store store;
-    private final Debts debts;
-    private final LeaderboardChanges scores;
+    /** The commits of one owner whose work is done together, and then deleted by one commit. */
+    private static final int COMMITS_MAX = 16;
 
-    Deliveries(final ServiceParts parts, final Debts debts, final LeaderboardChanges scores)
+    private final Lanes<List<Change>, Void> lanes = new Lanes<>(COMMITS_MAX, this::serve);
+    private final Set<String> underWay = new HashSet<>();
+    private final ServiceParts parts;
+
+    Deliveries(final ServiceParts parts)
     {
         this.parts = parts;
-        store = parts.store;
-        this.debts = debts;
-        this.scores = scores;
     }
 
-    /** Does the work that a commit has just stored, in its order, and after that of the owner's earlier commits. */
+    /**
+     * Does the work that a commit has just stored, in its order, and after that of the owner's earlier commits. If that
+     * fails, later work fails too, and the search finds both.
+     */
     CompletableFuture<Void> deliverAll(final long owner, final List<Change> stored)
     {
         if (stored.isEmpty())
         {
             return Futures.DONE;
         }
-        final List<String> names = stored.stream().map(Change::name).toList();
-        final CompletableFuture<Void> turn = new CompletableFuture<>();
-        underWay.addAll(names);
-        return Objects.requireNonNullElse(lastTurns.put(owner, turn), Futures.DONE)
-            .thenCompose((ignored) -> Futures.each(stored, (it) -> send(owner, taskOf(it))))
-            .thenCompose((ignored) -> commit(Commit.of(owner, names.stream()
-                .map((it) -> Change.delete(StoreLimits.SERVICES, it, StoreLimits.ANY_VERSION)).toArray(Change[]::new))))
-            .whenComplete((ignored, error) ->
+        stored.forEach((it) -> underWay.add(it.name()));
+        return lanes.add(owner, stored)
+            .whenComplete((ignored, error) -> stored.forEach((it) -> underWay.remove(it.name())));
+    }
+
+    /** Credits that follow each other are paid side by side. The store keeps the order of those for one account. */
+    private CompletableFuture<List<Void>> serve(final long owner, final List<List<Change>> commits)
+    {
+        final List<Change> stored = commits.stream().flatMap(List::stream).toList();
+        final List<List<Task>> steps = new ArrayList<>();
+        for (final Task task : stored.stream().map(Deliveries::taskOf).toList())
+        {
+            if (steps.isEmpty() || task.kind() != Task.Sort.CREDIT || steps.getLast().getLast().kind() != task.kind())
             {
-                names.forEach(underWay::remove);
-                lastTurns.remove(owner, turn);
-                if (error == null)
-                {
-                    turn.complete(null);
-                }
-                else
-                {
-                    // Later work must not overtake this work, so the search finds both.
-                    turn.completeExceptionally(error);
-                }
-            });
+                steps.add(new ArrayList<>());
+            }
+            steps.getLast().add(task);
+        }
+        return Futures.each(steps, (step) -> Futures.all(step, (it) -> send(owner, it)))
+            .thenCompose((ignored) -> parts.commit(owner, stored.stream()
+            .map((it) -> Change.delete(it.collection(), it.name(), StoreLimits.ANY_VERSION)).toArray(Change[]::new)))
+            .thenApply((ignored) -> Collections.nCopies(commits.size(), null));
     }
 
     /** Returns the work that another node has stored and not finished. New work of the owner must follow it. */
     List<Change> unfinished(final Books books)
     {
         return books.waiting().stream()
-            .filter((it) -> DueNames.keyOf(it.name()).startsWith("w") && !underWay.contains(it.name()))
+            .filter((it) -> Books.isDelivery(it) && !underWay.contains(it.name()))
             .map(StoredTask::of)
             .filter((it) -> !it.task().waits() && (it.task().delays() == 0 || it.task().kind() == Task.Sort.SEND))
             .sorted(StoredTask.ORDER).map(StoredTask::document)
@@ -94,11 +89,15 @@ final class Deliveries
     /** Does new work after the {@link #unfinished} work. A send that was put off holds up only its own receiver. */
     void deliverAfter(final long owner, final List<Change> unfinished, final List<Change> stored)
     {
+        if (stored.isEmpty())
+        {
+            return;
+        }
         final Set<Long> receivers = unfinished.isEmpty() ? Set.of() : stored.stream().map(Deliveries::taskOf)
             .filter((it) -> it.kind() == Task.Sort.SEND).map(Task::account).collect(Collectors.toSet());
         final Stream<Change> earlier =
             unfinished.stream().filter((it) -> taskOf(it).delays() == 0 || receivers.contains(taskOf(it).account()));
-        deliverAll(owner, stored.isEmpty() ? stored : Stream.concat(earlier, stored.stream()).toList());
+        deliverAll(owner, Stream.concat(earlier, stored.stream()).toList());
     }
 
     private static Task taskOf(final Change put)
@@ -129,13 +128,13 @@ final class Deliveries
         final Task work = Task.of(document);
         return work.kind() == Task.Sort.OFFER ? refund(owner, document, work) :
             (work.kind() == Task.Sort.CREDIT && work.account() != owner ? payLate(owner, work) : send(owner, work))
-            .thenCompose((ignored) -> commit(Commit.of(owner, Books.delete(document))));
+            .thenCompose((ignored) -> parts.commit(owner, Books.delete(document)));
     }
 
     /** The receiver was checked before the commit, but may have been erased since. */
     private CompletableFuture<?> payLate(final long owner, final Task credit)
     {
-        return store.read(credit.account(), 0, Set.of(), Set.of()).thenCompose((receiver) ->
+        return parts.store.read(credit.account(), 0, Set.of(), Set.of()).thenCompose((receiver) ->
         {
             Futures.requireUnlessDeleted(receiver.code());
             return receiver.code() == RefusalCode.NONE ? send(owner, credit).thenApply((ignored) -> null) :
@@ -150,19 +149,15 @@ final class Deliveries
             case CREDIT -> pay(work.account(), work, work.terms().given());
             case TRADE -> trade(owner, work);
             case SETTLE -> pay(work.account(), work, work.terms().wanted())
-                .thenCompose((ignored) -> Books.read(store, work.account()))
+                .thenCompose((ignored) -> Books.read(parts.store, work.account()))
                 .thenApply((books) -> books.waiting(Reservations.offerKey(work.name())))
                 .thenCompose((offer) -> offer == null ?
-                    Futures.DONE : commit(Commit.of(work.account(), Books.delete(offer))));
-            case CONFIRM -> commit(Commit.of(work.account(), Books.touch(work.name())));
+                    Futures.DONE : parts.commit(work.account(), Books.delete(offer)));
+            case CONFIRM -> parts.commit(work.account(), Books.touch(work.name()));
             case NOTICE -> Notices.send(parts, Books.accountOf(owner), work);
             case SCORE -> score(owner, work);
             case CREATE -> parts.creations.create(owner, work);
-            case EVENT -> parts.events.emitOnce("/muster/call/" + work.id(), work.timeMs(), EventType.SERVICE_RECORDED,
-                "account/" + Books.accountOf(owner), work.name().split(" ")[0], work.name().split(" ")[1],
-                work.callId(),
-                EventType.unlessZero(Books.accountOf(owner)),
-                Task.read(work.text().getBytes(StandardCharsets.UTF_8), JsonNode.class));
+            case EVENT -> emit(Books.accountOf(owner), work);
             case GIFT -> parts.gifts.send(owner, work);
             case LIST -> parts.listings.update(work);
             case PURCHASE -> parts.purchases.keep(owner, work);
@@ -171,10 +166,19 @@ final class Deliveries
         };
     }
 
+    private CompletableFuture<Void> emit(final long accountId, final Task event)
+    {
+        final String[] nameAndMethod = event.name().split(" ");
+        return parts.agent.adopt(parts.others.events().emitOnce("/muster/call/" + event.id(), event.timeMs(),
+            EventType.SERVICE_RECORDED, "account/" + accountId, nameAndMethod[0], nameAndMethod[1], event.callId(),
+            EventType.unlessZero(accountId), Task.read(event.text(), JsonNode.class)));
+    }
+
     private CompletableFuture<Void> pay(final long accountId, final Task work, final Map<String, Long> amounts)
     {
-        return amounts.isEmpty() ? Futures.DONE :
-            debts.release(accountId, work.writer(), amounts, work.text(), work.callId());
+        parts.copies.take(accountId);
+        return amounts.isEmpty() ? Futures.DONE : parts.agent.adopt(
+            parts.others.debts().release(accountId, work.writer(), amounts, work.text(), work.callId()));
     }
 
     /** The store keeps the result of the other account's write, also a refusal. So each attempt pays the same side. */
@@ -186,9 +190,10 @@ final class Deliveries
         final Write exchange = new Write(work.account(), work.writer(), 1, 0, 0, false, both);
         // An empty write takes the id of the exchange, which then diverges, unless an earlier attempt has stored it.
         final CompletableFuture<Void> vetoed = parts.receivers.allowsTrade(owner, work).thenCompose((isAllowed) ->
-            isAllowed ? Futures.DONE : store.write(new Write(work.account(), work.writer(), 1, 0, 0, false, List.of()))
+            isAllowed ? Futures.DONE :
+            parts.store.write(new Write(work.account(), work.writer(), 1, 0, 0, false, List.of()))
                 .thenAccept(Deliveries::requireDecided));
-        return vetoed.thenCompose((ignored) -> store.write(exchange)).thenCompose((outcome) ->
+        return vetoed.thenCompose((ignored) -> parts.store.write(exchange)).thenCompose((outcome) ->
         {
             requireDecided(outcome);
             return pay(owner, work, outcome.isApplied() ? work.terms().wanted() : work.terms().given());
@@ -204,13 +209,14 @@ final class Deliveries
     /** The master announces a score that it refuses, as for a game. */
     private CompletableFuture<?> score(final long accountId, final Task work)
     {
-        final CompletableFuture<?> reply = scores.send(work.id(), (buffer, header) -> new ReportScoreEncoder()
+        final CompletableFuture<?> reply = parts.others.scores().send(work.id(), (buffer, header) ->
+            new ReportScoreEncoder()
             .wrapAndApplyHeader(buffer, 0, header).key(work.id()).board(Keyword.of(work.name())).accountId(accountId)
             .value(Long.parseLong(work.text())).instanceId(0).tick(0).subValue(0).isOfService(BooleanType.TRUE)
             .limit());
-        parts.pauses.of(SCORE_WAIT_MS)
+        parts.agent.pause(SCORE_WAIT_MS)
             .thenRun(() -> reply.completeExceptionally(new ReadRefusal(RefusalCode.STORE_AWAY)));
-        return reply.exceptionally((error) ->
+        return parts.agent.adopt(reply).exceptionally((error) ->
         {
             Futures.require(ReadRefusal.codeOf(error, RefusalCode.NONE) == RefusalCode.STORE_AWAY ?
                 RefusalCode.STORE_AWAY : RefusalCode.NONE);
@@ -223,12 +229,7 @@ final class Deliveries
     {
         final Change credit = offer.credit(owner, offer.terms().given()).put(parts.nowMs() + Plan.GRACE_MS);
         return parts.reservations.stateOf(offer.hold(), RefusalCode.OFFER_UNKNOWN).thenAccept(Futures::require)
-            .thenCompose((ignored) -> commit(Commit.of(owner, Books.delete(document), credit)))
+            .thenCompose((ignored) -> parts.commit(owner, Books.delete(document), credit))
             .thenCompose((ignored) -> deliverAll(owner, List.of(credit)));
-    }
-
-    CompletableFuture<Void> commit(final Commit commit)
-    {
-        return store.commit(commit).thenAccept((outcome) -> Futures.requireUnlessDeleted(outcome.code()));
     }
 }

@@ -76,8 +76,7 @@ final class Draws
     {
         this.request = request;
         nowMs = parts.nowMs();
-        newKey = request.work() == null ? RunInput.newKey(parts.environment.secrets()) :
-            Task.of(request.work()).failure().key();
+        newKey = request.key() == null ? RunInput.newKey(parts.environment.secrets()) : request.key();
         isKeeping = Catalog.Method.isCallable(request.trigger()) && Owners.isAccount(request.owner());
     }
 

@@ -70,7 +70,7 @@ final class FailedWork
         return TextHash.mix(owner) + task.id();
     }
 
-    /** Only the agent calls this method. @return the failed tasks of the last sweep. */
+    /** @return the failed tasks of the last sweep. */
     int poll(final long nowNs)
     {
         if (sweep != null && sweep.isDone())

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Has a game node log the faults that throw nothing, and list them as crashes. Thread-safe. */
+/** Has a game node log the faults that throw nothing, and list them as crashes. */
 final class FaultReports
 {
     /** The least time between two equal faults of one release, whose repeats would push other crashes out. */
@@ -26,7 +26,7 @@ final class FaultReports
      *
      * @param runnerId of the game node whose capture has the call, or 0.
      */
-    synchronized void report(final Execution call, final Reply reply, final int runnerId)
+    void report(final ServiceCall call, final Reply reply, final int runnerId)
     {
         final Request request = call.request;
         final int nodeId = runnerId > 0 ? runnerId : parts.catalog.anyNode();

@@ -4,9 +4,12 @@ import io.muster.codecs.RefusalCode;
 import io.muster.world.link.ReadRefusal;
 
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Short forms for the chains of this package. A future fails if its step must be repeated later. */
 final class Futures
@@ -22,15 +25,37 @@ final class Futures
         return CompletableFuture.completedFuture(value);
     }
 
+    /** Returns the future of a step, which fails if the step throws. */
+    static <T> CompletableFuture<T> attempt(final Supplier<CompletableFuture<T>> step)
+    {
+        try
+        {
+            return step.get();
+        }
+        catch (final RuntimeException ex)
+        {
+            return CompletableFuture.failedFuture(ex);
+        }
+    }
+
     /** Runs a step for each item, one after the other, until one fails. */
     static <T> CompletableFuture<Void> each(final Collection<T> items, final Function<T, CompletableFuture<?>> step)
     {
-        CompletableFuture<Void> all = DONE;
-        for (final T item : items)
+        return attempt(() -> rest(items.iterator(), step));
+    }
+
+    private static <T> CompletableFuture<Void> rest(
+        final Iterator<T> items, final Function<T, CompletableFuture<?>> step)
+    {
+        while (items.hasNext())
         {
-            all = all.thenCompose((ignored) -> step.apply(item)).thenApply((ignored) -> null);
+            final CompletableFuture<?> last = step.apply(items.next());
+            if (last.state() != Future.State.SUCCESS)
+            {
+                return last.thenCompose((ignored) -> rest(items, step));
+            }
         }
-        return all;
+        return DONE;
     }
 
     /** Runs a step for all items side by side. */

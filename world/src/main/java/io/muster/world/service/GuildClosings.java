@@ -4,7 +4,6 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Change;
-import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
 import io.muster.world.store.OwnerState;
 
@@ -38,14 +37,14 @@ record GuildClosings(ServiceParts parts, Closings closings)
     CompletableFuture<Void> settle(final long guildId, final long leaderId)
     {
         final long guild = Owners.ofGuild(guildId);
-        return parts.deliveries.commit(Commit.of(guild, Books.touch(Books.CLOSED), Books.touch(Books.FENCE)))
+        return parts.commit(guild, Books.touch(Books.CLOSED), Books.touch(Books.FENCE))
             .thenCompose((ignored) -> parts.store.read(guild, 0, null, Set.of()))
             .thenCompose((state) -> returnDocuments(guild, state, leaderId))
             .thenCompose((ignored) -> Books.readWithInbox(parts.store, guild))
             .thenCompose((books) -> closings.finish(guild, books.work()))
             .thenCompose((ignored) -> Books.readWithInbox(parts.store, guild))
-            .thenCompose((books) -> parts.deliveries.commit(Commit.of(guild, books.work().stream()
-            .filter((it) -> it.trigger() != null).map((it) -> Books.delete(it.document())).toArray(Change[]::new))));
+            .thenCompose((books) -> parts.commit(guild, books.work().stream()
+            .filter((it) -> it.trigger() != null).map((it) -> Books.delete(it.document())).toArray(Change[]::new)));
     }
 
     private CompletableFuture<Void> returnDocuments(final long guild, final OwnerState state, final long leaderId)
@@ -57,8 +56,8 @@ record GuildClosings(ServiceParts parts, Closings closings)
             {
                 final Goods.Paper paper =
                     new Goods.Paper(Keyword.text(it.collection()), it.name(), new String(it.contents(), UTF_8));
-                return parts.deliveries.commit(Commit.of(guild, Books.delete(it),
-                    parts.gifts.taskOf(0, Books.ownerOf(heir), paper).put(parts.nowMs() + Plan.GRACE_MS)));
+                return parts.commit(guild, Books.delete(it),
+                    parts.gifts.taskOf(0, Books.ownerOf(heir), paper).put(parts.nowMs() + Plan.GRACE_MS));
             }));
     }
 

@@ -46,20 +46,20 @@ public final class Hooks implements AccountHooks
     @Override
     public CompletableFuture<?> onAuthenticated(final long accountId)
     {
-        return !has(Trigger.ACCOUNT_CREATED) ? Futures.DONE : CompletableFuture.anyOf(parts.pauses.of(CREATION_WAIT_MS),
-            parts.lanes.submit(Request.of(accountId, Trigger.ACCOUNT_CREATED, "null")));
+        return !has(Trigger.ACCOUNT_CREATED) ? Futures.DONE : parts.agent.enter(() -> CompletableFuture.anyOf(
+            parts.agent.pause(CREATION_WAIT_MS), parts.calls.submit(WelcomePolicy.requestOf(accountId))));
     }
 
     @Override
     public CompletableFuture<Void> settle(final long accountId)
     {
-        return closings.settle(accountId);
+        return parts.agent.enter(() -> closings.settle(accountId));
     }
 
     /** Ends the calls of a guild, and returns the documents that it keeps for accounts. */
     public CompletableFuture<Void> onDisbanded(final long guildId, final long leaderId)
     {
-        return new GuildClosings(parts, closings).settle(guildId, leaderId);
+        return parts.agent.enter(() -> new GuildClosings(parts, closings).settle(guildId, leaderId));
     }
 
     public CompletableFuture<Void> on(final FeedEntry entry, final LoginNotedDecoder login)
@@ -101,8 +101,8 @@ public final class Hooks implements AccountHooks
             return accountId <= 0 || parts.catalog.isKnown() ? Futures.DONE :
                 CompletableFuture.failedFuture(new ReadRefusal(RefusalCode.STORE_AWAY));
         }
-        return parts.inboxes.add(accountId, Task.run(id, parts.nowMs(), hook, "", String.valueOf(value)))
-            .thenApply((ignored) -> null);
+        final Task task = Task.run(id, parts.nowMs(), hook, "", String.valueOf(value));
+        return parts.agent.enter(() -> parts.inboxes.add(accountId, task)).thenApply((ignored) -> null);
     }
 
     @Override
@@ -129,8 +129,9 @@ public final class Hooks implements AccountHooks
     /** The result is the value itself if the services have no such check. */
     CompletableFuture<Reply> check(final Trigger check, final long accountId, final JsonNode value)
     {
-        final Reply unchanged = new Reply(RefusalCode.NONE, value.toString(), 0, false, false);
-        return parts.lanes.submit(Request.of(Books.ownerOf(Math.max(0, accountId)), check, unchanged.text()))
+        final Reply unchanged = new Reply(RefusalCode.NONE, value.toString(), 0);
+        final Request request = Request.of(Books.ownerOf(Math.max(0, accountId)), check, unchanged.text());
+        return parts.agent.enter(() -> parts.calls.submit(request))
             .thenApply((reply) -> reply.code() == RefusalCode.METHOD_UNKNOWN ? unchanged : reply);
     }
 }

@@ -6,12 +6,11 @@ import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.DueNames;
+import io.muster.world.store.ListEntry;
 
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Stores the sends and hooks that an owner receives. They have a collection of their own, which no call reads, so a
@@ -23,13 +22,11 @@ final class Inboxes
     static final long DELETION_ID = 0;
     static final long CREATION_ID = 1;
 
-    /** Additions to one inbox that are at the store at once. More would delay the owner's calls, which queue there. */
-    private static final int ADDITIONS_MAX = 8;
     private static final Task ALARM = new Task(Task.Sort.ALARM, 0, 0, 0, 0, "", "", null, null, 0);
-    private static final Commit.Reads IS_OPEN =
-        new Commit.Reads(List.of(new Books(List.of()).get(Books.CLOSED)), Set.of(), Map.of(), false);
+    private static final Commit.Reads IS_OPEN = Commit.Reads.of(new Books(List.of()).get(Books.CLOSED));
 
-    private final Map<List<Long>, CompletableFuture<Boolean>> lastTurns = new ConcurrentHashMap<>();
+    /** One commit of an inbox is at the store at a time. More would delay the owner's calls, which queue there. */
+    private final Lanes<Task, Boolean> lanes = new Lanes<>(ListEntry.APPENDED_MAX, this::store);
     private final ServiceParts parts;
 
     Inboxes(final ServiceParts parts)
@@ -65,31 +62,34 @@ final class Inboxes
     /** Stores a task once, and starts it. The result is false if the owner is deleted, or about to be erased. */
     CompletableFuture<Boolean> add(final long owner, final Task task)
     {
-        final List<Long> line = List.of(owner, (long)Math.floorMod(task.id(), ADDITIONS_MAX));
-        final CompletableFuture<Boolean> turn = new CompletableFuture<>();
-        // The result is chained to the earlier one directly, so that a long line which fails needs no deep stack.
-        final CompletableFuture<Boolean> result = lastTurns.compute(line, (same, last) ->
-            (last == null ? turn : turn.thenCompose((ignored) -> last)).thenCompose((ignored) -> store(owner, task)));
-        turn.complete(true);
-        return result.whenComplete((ignored, error) -> lastTurns.remove(line, result));
+        return lanes.add(owner, task);
     }
 
-    private CompletableFuture<Boolean> store(final long owner, final Task task)
+    /** Returns the receipt by which an owner takes the task with an id once. */
+    static Commit.Receipt receiptOf(final long id)
     {
-        final List<Change> changes = List.of(task.put(StoreLimits.INBOX, parts.nowMs(), task.key()), alarm(0));
-        return parts.store.commit(new Commit(owner, 0, task.id() == DELETION_ID ? Commit.Reads.NONE : IS_OPEN, changes,
-            Request.receiptOf(Request.KEYS, task.id(), new byte[0]), false, false)).thenApply((outcome) ->
+        return Request.receiptOf(Request.KEYS, id, new byte[0]);
+    }
+
+    /** Several tasks also conflict if one is a repeat. Then the first is stored alone. */
+    private CompletableFuture<List<Boolean>> store(final long owner, final List<Task> tasks)
+    {
+        final Commit all = Commit.ofAll(
+            tasks.size() == 1 && tasks.getFirst().id() == DELETION_ID ? Commit.Reads.NONE : IS_OPEN, tasks.stream()
+            .map((it) -> Commit.of(owner, it.put(StoreLimits.INBOX, parts.nowMs(), it.key()), alarm(0))
+            .with(receiptOf(it.id()))).toList());
+        return parts.store.commit(all).thenCompose((outcome) ->
+        {
+            if (outcome.code() == RefusalCode.OWNER_DELETED || outcome.code() == RefusalCode.VERSION_CONFLICT)
             {
-                if (outcome.code() == RefusalCode.OWNER_DELETED || outcome.code() == RefusalCode.VERSION_CONFLICT)
-                {
-                    return false;
-                }
-                Futures.require(outcome.code());
-                if (outcome.earlier() == null)
-                {
-                    parts.due.visit(owner);
-                }
-                return true;
-            });
+                return tasks.size() > 1 ? store(owner, tasks.subList(0, 1)) : Futures.of(List.of(false));
+            }
+            Futures.require(outcome.code());
+            if (outcome.earlier() == null)
+            {
+                parts.due.visit(owner);
+            }
+            return Futures.of(Collections.nCopies(tasks.size(), true));
+        });
     }
 }

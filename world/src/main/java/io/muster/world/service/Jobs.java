@@ -5,7 +5,6 @@ import io.muster.codecs.leaderboard.ScheduleSpellings;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Change;
-import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
 
 import java.util.ArrayList;
@@ -47,7 +46,6 @@ final class Jobs
         return "j" + TextHash.of(job.name());
     }
 
-    /** Only the agent calls this method. */
     void poll(final long nowNs)
     {
         if (check.isDone() && Math.abs(nowNs - checkNs) >= RETRY_NS)
@@ -80,6 +78,6 @@ final class Jobs
         }
         changes.add(Change.put(StoreLimits.SERVICES, Books.FENCE, books.get(Books.FENCE).version(), new byte[0]));
         return changes.size() == 1 ? Futures.DONE :
-            parts.deliveries.commit(Commit.of(Books.CLUSTER, changes.toArray(Change[]::new)));
+            parts.commit(Books.CLUSTER, changes.toArray(Change[]::new));
     }
 }

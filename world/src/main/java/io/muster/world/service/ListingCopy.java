@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** This node's copy of the {@link Listings} of one collection. Thread-safe. */
+/** This node's copy of the {@link Listings} of one collection. */
 final class ListingCopy
 {
     /** The fields that searches have used, and that no owner has been listed without since. */
@@ -38,15 +38,8 @@ final class ListingCopy
     /** Reads the changes since the last search, or joins a read that is under way. */
     CompletableFuture<Void> refresh()
     {
-        final CompletableFuture<Void> turn = new CompletableFuture<>();
-        final CompletableFuture<Void> result;
-        synchronized (this)
-        {
-            result = refresh.isDone() ? turn.thenCompose((ignored) -> catchUp()) : refresh;
-            refresh = result;
-        }
-        turn.complete(null);
-        return result;
+        refresh = refresh.isDone() ? catchUp() : refresh;
+        return refresh;
     }
 
     private CompletableFuture<Void> catchUp()
@@ -63,7 +56,7 @@ final class ListingCopy
     }
 
     /** Returns true if more changes may follow. */
-    private synchronized boolean apply(final List<ListEntry> changes)
+    private boolean apply(final List<ListEntry> changes)
     {
         changes.stream().map((it) -> add(index, it.contents()).fields()).filter(Objects::nonNull)
             .forEach((fields) -> searched.retainAll(fields.keySet()));
@@ -81,7 +74,7 @@ final class ListingCopy
             .thenRun(() -> replace(loaded, last));
     }
 
-    private synchronized void replace(final ListingIndex loaded, final long last)
+    private void replace(final ListingIndex loaded, final long last)
     {
         index = loaded;
         seen = last;
@@ -95,12 +88,12 @@ final class ListingCopy
         return listed;
     }
 
-    synchronized List<Spot> find(final Map<?, ?> search)
+    List<Spot> find(final Map<?, ?> search)
     {
         return index.find(search);
     }
 
-    synchronized ListedOwner get(final String key)
+    ListedOwner get(final String key)
     {
         return new ListedOwner(key, index.all().get(key));
     }
@@ -109,7 +102,7 @@ final class ListingCopy
      * Returns the owners that lack a field of a search, each with all names of the search among
      * its fields. Their last save may be of a release that did not list the field.
      */
-    synchronized List<ListedOwner> takeLacking(final Map<?, ?> search)
+    List<ListedOwner> takeLacking(final Map<?, ?> search)
     {
         final List<String> fresh = Stream.concat(Stream.of(search.get("order")),
             ((List<?>)search.get("conditions")).stream().map((it) -> ((List<?>)it).get(0)))

@@ -10,24 +10,23 @@ import io.muster.game.Saved;
 import io.muster.game.limit.ListingIndex;
 import io.muster.game.limit.ListingIndex.Spot;
 import io.muster.world.store.Change;
-import io.muster.world.store.Commit;
 import io.muster.world.store.ListKey;
 import io.muster.world.store.NewEntry;
 import io.muster.world.store.Retention;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The index of the shared owners that have saved a listed record. Thread-safe.
+ * The index of the shared owners that have saved a listed record.
  * <p>
  * The store keeps the listed fields of a collection in {@link #PARTITIONS} small owners, and their latest changes in a
  * list. A node that is asked for a page has a {@link ListingCopy} in memory, and reads the documents themselves.
@@ -42,7 +41,7 @@ final class Listings
     private static final int PAGE_BYTES_MAX = 60_000;
     private static final ObjectReader TREES = Task.JSON.reader().with(DeserializationFeature.USE_LONG_FOR_INTS);
 
-    private final Map<String, ListingCopy> copies = new ConcurrentHashMap<>();
+    private final Map<String, ListingCopy> copies = new HashMap<>();
     private final ServiceParts parts;
 
     /** A document of a partition, and an entry of the list. @param fields null if the owner is not listed. */
@@ -102,9 +101,9 @@ final class Listings
     {
         final long owner = Owners.ofShared(listed.key);
         final String name = "l" + Long.toHexString(owner);
-        return parts.deliveries.commit(Commit.of(partitionOf(collection, owner), listed.fields == null ?
+        return parts.commit(partitionOf(collection, owner), listed.fields == null ?
             Change.delete(StoreLimits.SERVICES, name, StoreLimits.ANY_VERSION) :
-            Change.put(StoreLimits.SERVICES, name, StoreLimits.ANY_VERSION, Task.bytesOf(listed))))
+            Change.put(StoreLimits.SERVICES, name, StoreLimits.ANY_VERSION, Task.bytesOf(listed)))
             .thenCompose((ignored) -> parts.store.append(changesOf(collection), CHANGES,
             List.of(new NewEntry(parts.environment.nextId(), Task.bytesOf(listed)))))
             .thenAccept((outcome) -> Futures.require(outcome.code()));

@@ -18,31 +18,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A shared owner in memory, with the commits of a {@link QuestionBatch} so far. One execution uses it at a time. */
+/** An owner in memory, with the commits of a {@link CallBatch} so far. */
 final class OwnerDraft
 {
-    private final Map<List<Object>, Document> documents = new HashMap<>();
+    final List<Commit> commits = new ArrayList<>();
+    OwnerCopy copy;
+
     private final Set<List<Object>> changed = new HashSet<>();
     private final Set<Long> readCollections = new HashSet<>();
-    private final List<Commit> commits = new ArrayList<>();
     private final OwnerState base;
-    private Map<String, Long> balances;
 
-    /** @param base has all documents and balances. */
-    OwnerDraft(final OwnerState base)
+    /** @param read is whole. */
+    OwnerDraft(final OwnerCopy read)
     {
-        this.base = base;
-        balances = base.balances();
-        base.documents().forEach((it) -> documents.put(List.of(it.collection(), it.name()), it));
+        copy = read;
+        base = read.state();
     }
 
-    OwnerState state()
-    {
-        return new OwnerState(base.code(), balances, documents.values().stream().sorted(Document.ORDER).toList(),
-            base.entry(), true, base.freeBalances());
-    }
-
-    /** Applies a commit whose reads are of {@link #state}. The store checks the other limits later. */
+    /** Applies a commit whose reads are of {@link #copy}. The store checks the other limits later. */
     CommitOutcome apply(final Commit commit)
     {
         if (commit.reads() == Commit.Reads.IMPOSSIBLE)
@@ -51,34 +44,28 @@ final class OwnerDraft
         }
         commit.reads().documents().forEach((it) -> readCollections.add(it.collection()));
         readCollections.addAll(commit.reads().collections());
-        final Map<String, Long> after = new HashMap<>(balances);
+
+        final Map<String, Long> amounts = new HashMap<>();
         for (final Change it : commit.changes().stream().filter((it) -> it.kind() == ChangeKind.ADD).toList())
         {
-            final String code = AccountLimits.refusalOf(after.getOrDefault(it.name(), 0L), it.delta());
-            if (!code.equals(RefusalCode.NONE.name()))
+            final long before = amounts.getOrDefault(it.name(), copy.state().balances().getOrDefault(it.name(), 0L));
+            final RefusalCode code = RefusalCode.valueOf(AccountLimits.refusalOf(before, it.delta()));
+            if (code != RefusalCode.NONE)
             {
-                return CommitOutcome.refused(RefusalCode.valueOf(code));
+                return CommitOutcome.refused(code);
             }
-            after.merge(it.name(), it.delta(), Long::sum);
+            amounts.put(it.name(), before + it.delta());
         }
-        after.values().removeIf((it) -> it == 0);
-        balances = after;
         commits.add(new Commit(commit.owner(), commit.callId(), Commit.Reads.NONE,
-            commit.changes().stream().map(this::apply).toList(), commit.receipt(), false, false));
+            commit.changes().stream().map(this::forStore).toList(), commit.receipt(), false, false));
+        copy = copy.after(commit.changes(), commits.size());
         return new CommitOutcome(RefusalCode.NONE, null, 0, false, false, 0);
     }
 
     /** The store does not know the version that this draft has given a document. */
-    private Change apply(final Change it)
+    private Change forStore(final Change it)
     {
-        if (it.kind() == ChangeKind.ADD)
-        {
-            return it;
-        }
-        final List<Object> key = List.of(it.collection(), it.name());
-        documents.compute(key, (same, old) -> it.kind() == ChangeKind.DELETE ?
-            null : new Document(it.collection(), it.name(), old == null ? 1 : old.version() + 1, it.contents()));
-        return changed.add(key) ? it :
+        return it.kind() == ChangeKind.ADD || changed.add(List.of(it.collection(), it.name())) ? it :
             new Change(it.kind(), it.collection(), it.name(), StoreLimits.ANY_VERSION, 0, it.contents());
     }
 
@@ -88,8 +75,6 @@ final class OwnerDraft
         readCollections.remove(StoreLimits.SERVICES);
         final List<Document> read = Stream.concat(Stream.of(Books.of(base).get(Books.FENCE)),
             base.documents().stream().filter((it) -> readCollections.contains(it.collection()))).toList();
-        final Commit first = commits.get(0);
-        return new Commit(first.owner(), first.callId(), new Commit.Reads(read, readCollections, base.balances(), true),
-            first.changes(), first.receipt(), false, false, commits.subList(1, commits.size()));
+        return Commit.ofAll(new Commit.Reads(read, readCollections, base.balances(), true), commits);
     }
 }

@@ -30,13 +30,13 @@ final class Parcels
         final boolean isSole = run.effects().stream().map(Run.Effect::account)
             .allMatch((id) -> id == 0 || id == message.account() || id == request.owner());
         final boolean givesUp =
-            run.all(EffectKind.ADD).stream().anyMatch((it) -> it.amount() < 0) || isSend && has(run, EffectKind.DELETE);
+            run.all(EffectKind.ADD).stream().anyMatch((it) -> it.amount() < 0) || isSend && run.has(EffectKind.DELETE);
         if (Catalog.Method.isCallable(request.trigger()))
         {
-            return (isSend ? givesUp || isSole && has(run, EffectKind.PUT) : givesUp && isSole) &&
+            return (isSend ? givesUp || isSole && run.has(EffectKind.PUT) : givesUp && isSole) &&
                 List.of(request.arguments().split("[^0-9-]+")).contains(Long.toString(message.account()));
         }
-        return request.trigger() == Trigger.TIMER && isSend && isSole && givesUp && !has(run, EffectKind.SCHEDULE) &&
+        return request.trigger() == Trigger.TIMER && isSend && isSole && givesUp && !run.has(EffectKind.SCHEDULE) &&
             run.all(EffectKind.ADD).stream().noneMatch((it) -> it.amount() > 0);
     }
 
@@ -45,10 +45,5 @@ final class Parcels
     {
         return request.trigger() != Trigger.PLAYER ||
             run.effects().stream().anyMatch((it) -> !COSTLESS.contains(it.kind()));
-    }
-
-    private static boolean has(final Run run, final EffectKind kind)
-    {
-        return !run.all(kind).isEmpty();
     }
 }

@@ -9,7 +9,6 @@ import io.muster.world.leaderboard.LeaderboardReader;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.link.RecordSearch;
 import io.muster.world.profile.Profile;
-import io.muster.world.profile.Profiles;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,8 +20,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Reads what other features know of accounts and guilds. An id that is no account has nothing. */
-record People(ServiceParts parts, Profiles profiles)
+record People(ServiceParts parts)
 {
+    /** Unknown and deleted accounts are left out. */
+    CompletableFuture<Map<Long, Profile>> profilesOf(final Collection<Long> ids)
+    {
+        return parts.agent.adopt(parts.others.profiles().byIds(ids));
+    }
+
     /** True also if the masters do not reply. */
     CompletableFuture<Boolean> isSeated(final long accountId)
     {
@@ -41,7 +46,7 @@ record People(ServiceParts parts, Profiles profiles)
 
     CompletableFuture<Map<Long, String>> names(final List<Long> ids)
     {
-        return profiles.byIds(ids.stream().filter(Owners::isAccount).toList()).thenApply((found) ->
+        return profilesOf(ids.stream().filter(Owners::isAccount).toList()).thenApply((found) ->
             new TreeMap<>(found.values().stream().collect(Collectors.toMap(Profile::accountId, Profile::name))));
     }
 
@@ -49,7 +54,7 @@ record People(ServiceParts parts, Profiles profiles)
     CompletableFuture<Boolean> isShown(final long id)
     {
         return !Owners.isAccount(id) ? Futures.of(false) :
-            profiles.byIds(List.of(id)).thenApply((found) -> found.containsKey(id) && !found.get(id).isBanned());
+            profilesOf(List.of(id)).thenApply((found) -> found.containsKey(id) && !found.get(id).isBanned());
     }
 
     /** Returns the existing accounts with a relation to an account, in ascending order. */
@@ -58,7 +63,7 @@ record People(ServiceParts parts, Profiles profiles)
         final FriendLists lists = new FriendLists(parts.store);
         final CompletableFuture<? extends Collection<Long>> all =
             !Owners.isAccount(id) ? Futures.of(List.of()) : isBlocked ? lists.blockedBy(id) : lists.friendsOf(id);
-        return all.thenCompose(profiles::byIds).thenApply((found) -> found.keySet().stream().sorted().toList())
+        return all.thenCompose(this::profilesOf).thenApply((found) -> found.keySet().stream().sorted().toList())
             .exceptionally((error) ->
             {
                 Futures.requireUnlessDeleted(FriendRefusal.codeOf(error));
@@ -95,7 +100,8 @@ record People(ServiceParts parts, Profiles profiles)
     CompletableFuture<ObjectNode> rankOf(final long id, final String board)
     {
         return !Owners.isAccount(id) ? Futures.of(null) :
-            new LeaderboardReader(parts.outbox.queries(), parts.store, profiles).around(board, 0, "", id, 1)
+            parts.agent.adopt(new LeaderboardReader(parts.outbox.queries(), parts.store, parts.others.profiles())
+            .around(board, 0, "", id, 1))
             .thenApply((page) -> page.entries().stream().filter((it) -> it.accountId() == id).findFirst()
             .map((it) -> Task.JSON.createObjectNode().put("board", board).put("season", page.season())
             .put("rank", it.rank()).put("value", it.value())).orElse(null))

@@ -27,7 +27,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 
 /** Turns the effects of one run into the reads and changes of a commit. A step refuses by failing its future. */
 final class Plan
@@ -50,29 +49,30 @@ final class Plan
 
     /** By key, what replaces a timer or an offer; null if nothing does. */
     private final Map<String, Change> replaced = new TreeMap<>();
-    private final Map<Long, Receivers.Standing> standings = new HashMap<>();
     private final ServiceParts parts;
-    private final Execution call;
+    private final ServiceCall call;
     private final RunInput input;
     private final Books books;
     private final Run run;
+    private Map<Long, Receivers.Standing> standings;
 
-    Plan(final ServiceParts parts, final Execution call, final RunInput input, final Run run)
+    Plan(final ServiceParts parts, final ServiceCall call, final RunInput input, final Run run)
     {
         this.parts = parts;
         this.call = call;
         this.input = input;
         this.run = run;
-        books = Books.of(input.state);
+        books = input.books;
         shared = new SharedEffects(parts, this, call, books, run);
     }
 
     CompletableFuture<Void> prepare()
     {
-        return parts.receivers.check(call.request, run).thenAccept(standings::putAll)
-            .thenCompose((ignored) ->
-            Futures.each(run.effects(), (it) -> add(it).thenCompose((same) -> shared.add(it))))
-            .thenRun(this::finish);
+        return parts.receivers.check(call.request, run).thenCompose((found) ->
+        {
+            standings = found;
+            return Futures.each(run.effects(), this::add);
+        }).thenRun(this::finish);
     }
 
     private CompletableFuture<?> add(final Run.Effect it)
@@ -85,7 +85,8 @@ final class Plan
             case TRANSFER -> move(Map.of(it.name(), it.amount()), -1);
             case OFFER -> offer(it);
             case SCORE -> later(Task.Sort.SCORE, 0, Keyword.text(it.collection()), Long.toString(it.amount()), null);
-            case EVENT -> laterIf(parts.events.isOn(), Task.Sort.EVENT, it, it.name() + " " + call.label, it.text());
+            case EVENT -> laterIf(
+                parts.others.events().isOn(), Task.Sort.EVENT, it, it.name() + " " + call.label, it.text());
             case NOTIFY ->
                 laterIf(standings.get(it.account()).takesMessages(), Task.Sort.NOTICE, it, it.name(), it.text());
             case SEND -> send(it);
@@ -103,11 +104,11 @@ final class Plan
                     case REDEEM -> redeem(it);
                     case ACCEPT -> accept(it);
                     case WITHDRAW -> withdraw(it);
-                    default -> Futures.DONE;
+                    default -> shared.add(it);
                 };
             }
         }
-        return Futures.DONE;
+        return shared.add(it);
     }
 
     /** Adds work that is due at once and may last. It counts as a timer. The keys sort in the order of the effects. */
@@ -121,19 +122,14 @@ final class Plan
     /** Starts the work that the commit has stored beside {@link #ready}, and the work for which it has made room. */
     void startWaitingWork()
     {
-        if (has(EffectKind.DELETE, EffectKind.GIVE) && books.waiting(DueNames.ALARM) != null)
+        if (run.has(EffectKind.DELETE, EffectKind.GIVE) && books.waiting(DueNames.ALARM) != null)
         {
-            parts.due.onDocumentsRemoved(call.request.owner());
+            parts.due.onDocumentsFreed(call.request.owner());
         }
-        else if (has(EffectKind.VISIT, EffectKind.REQUEST, EffectKind.REDEEM))
+        else if (run.has(EffectKind.VISIT, EffectKind.REQUEST, EffectKind.REDEEM))
         {
             parts.due.visit(call.request.owner());
         }
-    }
-
-    private boolean has(final EffectKind... kinds)
-    {
-        return run.effects().stream().map(Run.Effect::kind).anyMatch(List.of(kinds)::contains);
     }
 
     private void send(final Run.Effect effect)
@@ -299,18 +295,23 @@ final class Plan
     {
         final List<Document> documents = new ArrayList<>(List.of(books.get(Books.FENCE)));
         final Set<Long> collections = new HashSet<>();
-        for (final Run.Effect read :
-            run.all(EffectKind.READ).stream().filter((it) -> input.has(it.collection())).toList())
+        final Map<String, Long> all = input.copy.state().balances();
+        final Map<String, Long> balances = new HashMap<>();
+        boolean hasAllBalances = false;
+        for (final Run.Effect it : run.effects())
         {
-            documents.addAll(read.name().isEmpty() ? input.documentsOf(read.collection()) :
-                List.of(input.documentOf(read.collection(), read.name())));
-            collections.addAll(read.name().isEmpty() ? List.of(read.collection()) : List.of());
+            if (it.kind() == EffectKind.READ_BALANCE)
+            {
+                hasAllBalances |= it.name().isEmpty();
+                balances.putAll(it.name().isEmpty() ? all : Map.of(it.name(), all.getOrDefault(it.name(), 0L)));
+            }
+            else if (it.kind() == EffectKind.READ && input.knows(it.collection(), it.name()))
+            {
+                documents.addAll(it.name().isEmpty() ?
+                    input.documentsOf(it.collection()) : List.of(input.documentOf(it.collection(), it.name())));
+                collections.addAll(it.name().isEmpty() ? List.of(it.collection()) : List.of());
+            }
         }
-        final Set<String> assets = run.all(EffectKind.READ_BALANCE).stream().map(Run.Effect::name)
-            .collect(Collectors.toCollection(HashSet::new));
-        final boolean hasAll = assets.remove("");
-        final Map<String, Long> balances = new HashMap<>(hasAll ? input.state.balances() : Map.of());
-        assets.forEach((it) -> balances.put(it, input.state.balances().getOrDefault(it, 0L)));
-        return new Commit.Reads(documents, collections, balances, hasAll);
+        return new Commit.Reads(documents, collections, balances, hasAllBalances);
     }
 }

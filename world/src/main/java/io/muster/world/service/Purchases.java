@@ -18,8 +18,6 @@ import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
 import io.muster.world.store.ListKey;
-import io.muster.world.store.NewEntry;
-import io.muster.world.store.Retention;
 
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +28,7 @@ import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Takes a purchase from its verification to its acknowledgement, and to a refund. Thread-safe.
+ * Takes a purchase from its verification to its acknowledgement, and to a refund.
  * <p>
  * The commit that redeems a purchase claims its key, and stores its hook. The owner of that key then keeps the buyer,
  * and the store's latest word on a refund. Each change of either leaves a task there, which waits for the last hook.
@@ -39,7 +37,6 @@ final class Purchases
 {
     private static final String BOUGHT = "purchase";
     private static final String REFUND = "refund";
-    private static final Retention OF_ACCOUNT = new Retention(100_000, Retention.FOR_EVER);
     /** After so many delays, operators see an acknowledgement that fails. */
     private static final int QUIET_DELAYS_MAX = 8;
 
@@ -82,20 +79,20 @@ final class Purchases
             return note(new Seller.Refund(PretendedStore.keyOf(CallRules.pretendedRefundOf(proof)), 1, false))
                 .thenApply((ignored) -> refusal(RefusalCode.RECEIPT_INVALID, "the purchase is refunded"));
         }
-        if (store != StoreName.PRETENDED && !mayCheck(accountId))
+        if (store != StoreName.PRETENDED && checks.tryTake(accountId, parts.agent.nowNs()) != 0)
         {
             return Futures.of(refusal(RefusalCode.RECEIPT_UNCHECKED, "the account has sent too many receipts"));
         }
-        return sellers.ask(store, (seller) -> seller.verify(proof)).handle((sale, error) -> error != null ?
+        return ask(store, (seller) -> seller.verify(proof)).handle((sale, error) -> error != null ?
             refusal(error.getCause() instanceof InvalidReceipt ? RefusalCode.RECEIPT_INVALID :
             RefusalCode.RECEIPT_UNCHECKED, error.getCause() instanceof InvalidReceipt it ? it.getMessage() : "") :
             sale.buyer().isEmpty() || sale.buyer().equalsIgnoreCase(CallRules.purchaseTokenOf(accountId)) ? sale :
             refusal(RefusalCode.RECEIPT_INVALID, "the purchase is of another account"));
     }
 
-    private synchronized boolean mayCheck(final long accountId)
+    <T> CompletableFuture<T> ask(final StoreName store, final Sellers.SellerWork<T> work)
     {
-        return checks.tryTake(accountId, parts.pauses.nowNs()) == 0;
+        return parts.agent.adopt(parts.environment.outside().sellers().ask(store, work));
     }
 
     private static Object refusal(final RefusalCode code, final String detail)
@@ -110,13 +107,6 @@ final class Purchases
         return change(purchase.account(), Change.put(StoreLimits.SERVICES, BOUGHT,
             StoreLimits.ABSENT, Task.bytesOf(new Bought(accountId, sale, purchase.id(), false))))
             .thenAccept((code) -> Futures.require(code == RefusalCode.VERSION_CONFLICT ? RefusalCode.NONE : code));
-    }
-
-    /** Returns the entry with which the commit of a hook shows that it was applied, also in an export. */
-    static Commit.Receipt receiptOf(final Request hook)
-    {
-        return new Commit.Receipt(StoreLimits.PURCHASES, OF_ACCOUNT,
-            new NewEntry(Task.of(hook.work()).id(), (hook.trigger() + " " + hook.arguments()).getBytes(UTF_8)));
     }
 
     /** Notes what a store says, unless it has said something later. Nobody may have redeemed the purchase yet. */
@@ -182,9 +172,9 @@ final class Purchases
         final Trigger trigger = bought.isRefunded ? Trigger.PURCHASED : Trigger.REFUNDED;
         final Task hook = Task.run(parts.environment.nextId(), parts.nowMs(), trigger, "", purchaseOf(bought.sale));
         final Change send = hook.as(Task.Sort.SEND, hook.id(), bought.accountId).put(parts.nowMs() + Plan.GRACE_MS);
-        return parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()), send,
+        return parts.commit(owner, Books.delete(work.document()), send,
             Change.put(StoreLimits.SERVICES, BOUGHT, document.version(),
-            Task.bytesOf(new Bought(bought.accountId, bought.sale, hook.id(), !bought.isRefunded)))))
+            Task.bytesOf(new Bought(bought.accountId, bought.sale, hook.id(), !bought.isRefunded))))
             .thenCompose((ignored) -> parts.deliveries.deliverAll(owner, List.of(send)))
             .thenApply((ignored) -> Reply.OVER);
     }
@@ -192,17 +182,17 @@ final class Purchases
     private CompletableFuture<Reply> acknowledge(final long owner, final StoredTask work, final Sale sale)
     {
         return sale.store() == StoreName.PRETENDED ? end(owner, work) :
-            parts.environment.outside().sellers().ask(sale.store(), (seller) ->
+            ask(sale.store(), (seller) ->
             {
                 seller.acknowledge(sale);
                 return true;
             }).exceptionally((away) -> false).thenCompose((isDone) -> isDone ? end(owner, work) : Futures.of(new Reply(
             work.task().delays() < QUIET_DELAYS_MAX ? RefusalCode.STORE_AWAY : RefusalCode.RECEIPT_UNCHECKED,
-            sale.store() + " has not taken the acknowledgement of " + sale.id(), 0, false, false)));
+            sale.store() + " has not taken the acknowledgement of " + sale.id(), 0)));
     }
 
     private CompletableFuture<Reply> end(final long owner, final StoredTask work)
     {
-        return parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()))).thenApply((it) -> Reply.OVER);
+        return parts.commit(owner, Books.delete(work.document())).thenApply((it) -> Reply.OVER);
     }
 }

@@ -4,9 +4,8 @@ import io.muster.codecs.EffectKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.Owners;
 import io.muster.world.friend.FriendLists;
-import io.muster.world.profile.Profiles;
-import io.muster.world.store.Store;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +13,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,8 +21,11 @@ import java.util.stream.Stream;
  * account. A refused timer or hook would be used up, so it goes on without the accounts that it cannot reach. Later
  * trouble parks a credit.
  */
-record Receivers(Store store, Profiles profiles)
+record Receivers(ServiceParts parts)
 {
+    private static final EffectKind[] ADDRESSED = {
+        EffectKind.TRANSFER, EffectKind.OFFER, EffectKind.ACCEPT, EffectKind.SEND, EffectKind.NOTIFY, EffectKind.GIVE };
+
     /** The state of another account, as the owner of a run meets it. */
     enum Standing
     {
@@ -52,8 +53,11 @@ record Receivers(Store store, Profiles profiles)
     /** Returns the standing of each account that an effect names. The future fails with the refusal of the call. */
     CompletableFuture<Map<Long, Standing>> check(final Request request, final Run run)
     {
-        final List<Run.Effect> addressed = Stream.of(EffectKind.TRANSFER, EffectKind.OFFER, EffectKind.ACCEPT,
-            EffectKind.SEND, EffectKind.NOTIFY, EffectKind.GIVE).flatMap((it) -> run.all(it).stream())
+        if (!run.has(ADDRESSED))
+        {
+            return Futures.of(Map.of());
+        }
+        final List<Run.Effect> addressed = Stream.of(ADDRESSED).flatMap((it) -> run.all(it).stream())
             .filter((it) -> it.kind() != EffectKind.GIVE || it.account() != 0).toList();
         final Set<Long> ids = addressed.stream().map(Run.Effect::account).filter((it) -> it != 0)
             .collect(Collectors.toCollection(TreeSet::new));
@@ -68,9 +72,9 @@ record Receivers(Store store, Profiles profiles)
     /** The account 0 takes only sends, and so counts as missing. */
     private CompletableFuture<Map<Long, Standing>> standingsOf(final long owner, final Set<Long> ids)
     {
-        final Map<Long, Standing> standings = new ConcurrentHashMap<>(Map.of(0L, Standing.MISSING));
+        final Map<Long, Standing> standings = new HashMap<>(Map.of(0L, Standing.MISSING));
         ids.forEach((id) -> standings.put(id, Standing.MISSING));
-        return ids.isEmpty() ? Futures.of(standings) : Futures.orAway(profiles.byIds(ids))
+        return ids.isEmpty() ? Futures.of(standings) : Futures.orAway(parts.people.profilesOf(ids))
             .thenCompose((found) -> Futures.all(found.values(), (it) -> hasBlocked(it.accountId(), owner)
                 .thenAccept((isBlocking) -> standings.put(it.accountId(),
                     isBlocking ? Standing.BLOCKING : it.isBanned() ? Standing.BANNED : Standing.OPEN))))
@@ -116,7 +120,7 @@ record Receivers(Store store, Profiles profiles)
     private CompletableFuture<Boolean> hasBlocked(final long blocker, final long other)
     {
         return blocker == other || !Owners.isAccount(blocker) || !Owners.isAccount(other) ?
-            Futures.of(false) : Futures.orAway(new FriendLists(store).hasBlocked(blocker, other));
+            Futures.of(false) : Futures.orAway(new FriendLists(parts.store).hasBlocked(blocker, other));
     }
 
     /** Returns the amounts by receiver and asset. */
@@ -131,7 +135,7 @@ record Receivers(Store store, Profiles profiles)
     /** A receiver whose shard fails at this point gets its assets later. */
     private CompletableFuture<Void> requireRoom(final long accountId, final Map<String, Long> amounts)
     {
-        return store.read(accountId, 0, Set.of(), amounts.keySet()).thenAccept((state) ->
+        return parts.store.read(accountId, 0, Set.of(), amounts.keySet()).thenAccept((state) ->
             Futures.require(state.code() == RefusalCode.OWNER_DELETED ? RefusalCode.RECEIVER_UNKNOWN :
             state.canTake(amounts) ? RefusalCode.NONE : RefusalCode.RECEIVER_FULL));
     }

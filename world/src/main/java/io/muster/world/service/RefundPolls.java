@@ -5,14 +5,13 @@ import io.muster.codecs.world.StoreLimits;
 import io.muster.world.purchase.Seller;
 import io.muster.world.purchase.StoreName;
 import io.muster.world.store.Change;
-import io.muster.world.store.Commit;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Asks each store for its refunds, so that a server needs no public address for them. Only the agent polls. */
+/** Asks each store for its refunds, so that a server needs no public address for them. */
 final class RefundPolls
 {
     /** Has a document for each store, with the time of its last complete poll. */
@@ -47,13 +46,13 @@ final class RefundPolls
         return Books.read(parts.store, OWNER)
             .thenApply((books) ->
             books.has(store.name()) ? Task.read(books.get(store.name()).contents(), Long.class) : 0L)
-            .thenCompose((lastMs) -> parts.environment.outside().sellers().ask(store, (seller) ->
+            .thenCompose((lastMs) -> parts.purchases.ask(store, (seller) ->
             {
                 seller.addRefunds(lastMs - OVERLAP_MS, refunds);
                 return true;
             })).exceptionally((away) -> false)
             .thenCompose((isWhole) -> Futures.each(refunds, parts.purchases::note).thenCompose((ignored) -> !isWhole ?
-            Futures.DONE : parts.deliveries.commit(Commit.of(OWNER,
-            Change.put(StoreLimits.SERVICES, store.name(), StoreLimits.ANY_VERSION, Task.bytesOf(beganMs))))));
+            Futures.DONE : parts.commit(OWNER,
+            Change.put(StoreLimits.SERVICES, store.name(), StoreLimits.ANY_VERSION, Task.bytesOf(beganMs)))));
     }
 }

@@ -21,19 +21,32 @@ public record Reply(RefusalCode code, String text, long callId, boolean changesB
     /** The reply for work that is over. */
     static final Reply OVER = of(RefusalCode.NONE);
 
+    /** The reply for work that was done, replaced or cancelled since it was read. */
+    static final Reply DONE_ELSEWHERE = new Reply(RefusalCode.NONE, "", 0, false, true);
+
     private static final int HEAD_BYTES = 2 * Long.BYTES + Short.BYTES;
 
     /** Begins a compressed text in a receipt. No UTF-8 has this byte. */
     private static final byte GZIP = -1;
+
+    /** Creates a reply that changes no balance, and is no repeat. */
+    Reply(final RefusalCode code, final String text, final long callId)
+    {
+        this(code, text, callId, false, false);
+    }
 
     static Reply of(final RefusalCode code)
     {
         return new Reply(code, "", 0, false, false);
     }
 
-    /** Reads a receipt. It is of another call if the digest differs. */
+    /** Reads a receipt. It is of another call if the digest differs, and empty if it is of a hook. */
     static Reply of(final byte[] receipt, final long digest)
     {
+        if (receipt.length == 0)
+        {
+            return DONE_ELSEWHERE;
+        }
         final ByteBuffer head = ByteBuffer.wrap(receipt);
         if (head.getLong() != digest)
         {

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
  * @param list    the list that keeps the first reply, or null.
  * @param receipt the id of the call in that list.
  * @param work    the document of the timer, hook or job, which the call deletes; or null.
+ * @param key     of the random numbers of work, which all its attempts share; or null.
  * @param takesParts true if the caller can receive a result that is longer than one message.
  * @param question   of the trigger ASKED, or null.
  */
@@ -32,6 +33,7 @@ record Request(
     String list,
     long receipt,
     Document work,
+    byte[] key,
     boolean takesParts,
     Asks.Posed question)
 {
@@ -47,23 +49,17 @@ record Request(
     private static final Retention OF_CALLS = new Retention(256, TimeUnit.DAYS.toMillis(7));
     private static final Retention OF_KEYS = new Retention(1_000_000, TimeUnit.DAYS.toMillis(30));
 
-    /** Creates a request that is not of a player. */
-    Request(
-        final long owner,
-        final Trigger trigger,
-        final String name,
-        final String arguments,
-        final String list,
-        final long receipt,
-        final Document work)
-    {
-        this(owner, trigger, name, arguments, list, receipt, work, trigger == Trigger.BACKEND, null);
-    }
-
     /** Returns a request that nobody repeats: a check, or a hook with a document of its own. */
     static Request of(final long owner, final Trigger hook, final String value)
     {
-        return new Request(owner, hook, "", value, null, 0, null);
+        return new Request(owner, hook, "", value, null, 0, null, null, false, null);
+    }
+
+    /** Returns the request for stored work, with the key of its random numbers. */
+    static Request of(final long owner, final StoredTask work, final byte[] key)
+    {
+        return new Request(owner, work.trigger(), work.task().called(), work.task().text(), null, 0, work.document(),
+            key, false, null);
     }
 
     static Commit.Receipt receiptOf(final String list, final long id, final byte[] contents)
@@ -117,6 +113,11 @@ record Request(
     int resultBytesMax()
     {
         return takesParts ? StoreLimits.RESULT_BYTES_MAX : ResultParts.PART_BYTES_MAX;
+    }
+
+    boolean isOfInbox()
+    {
+        return work != null && work.collection() == StoreLimits.INBOX;
     }
 
     boolean isCheck()

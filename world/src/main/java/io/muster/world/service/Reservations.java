@@ -4,6 +4,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.game.limit.CallRules;
+import io.muster.world.link.AgentTasks;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.CommitOutcome;
@@ -32,13 +33,13 @@ final class Reservations
 
     private final Store store;
     private final EpochClock clock;
-    private final Pauses pauses;
+    private final AgentTasks agent;
 
-    Reservations(final Store store, final EpochClock clock, final Pauses pauses)
+    Reservations(final Store store, final EpochClock clock, final AgentTasks agent)
     {
         this.store = store;
         this.clock = clock;
-        this.pauses = pauses;
+        this.agent = agent;
     }
 
     /** Returns the name of the document of a key. The key itself may be long and secret. */
@@ -95,7 +96,7 @@ final class Reservations
                 {
                     if (code == RefusalCode.VERSION_CONFLICT)
                     {
-                        return pauses.of(PAUSE_MS).thenCompose((ignored) -> reserve(owner, hold, ifTaken, find));
+                        return agent.pause(PAUSE_MS).thenCompose((ignored) -> reserve(owner, hold, ifTaken, find));
                     }
                     Futures.require(code == RefusalCode.OWNER_DELETED ? ifTaken : code);
                     return Futures.of(found);

@@ -45,8 +45,23 @@ record Run(RefusalCode code, String text, List<Effect> effects, boolean hasDrawn
             effects, packet.hasDrawn() == BooleanType.TRUE, packet.nodeId());
     }
 
+    boolean has(final EffectKind... kinds)
+    {
+        for (final Effect effect : effects)
+        {
+            for (final EffectKind kind : kinds)
+            {
+                if (effect.kind == kind)
+                {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     List<Effect> all(final EffectKind kind)
     {
-        return effects.stream().filter((it) -> it.kind == kind).toList();
+        return !has(kind) ? List.of() : effects.stream().filter((it) -> it.kind == kind).toList();
     }
 }

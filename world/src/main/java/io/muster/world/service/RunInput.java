@@ -3,16 +3,18 @@ package io.muster.world.service;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.RunCallEncoder;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.world.link.Outbox;
 import io.muster.world.store.Document;
 import io.muster.world.store.OwnerState;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * The part of an account that a run gets. An account may be large, so a run gets small collections whole, and
@@ -27,33 +29,24 @@ final class RunInput
     private static final int ENTRY_BYTES = 24;
     private static final int KEY_BYTES = 32;
 
-    final OwnerState state;
+    final OwnerCopy copy;
+    final Books books;
 
-    private final Set<Long> whole = new TreeSet<>();
-    private final List<Document> documents = new ArrayList<>();
-    private final Map<String, Long> amounts;
-    private final Set<Long> collections;
+    private final List<Long> whole = new ArrayList<>();
+    private final List<Document> documents;
+    private final Wants.Needs needs;
 
-    /**
-     * @param wanted  the names of documents, for each collection that was read. An empty name stands for all.
-     * @param assets  those that the read has named.
-     */
-    RunInput(
-        final OwnerState state,
-        final Map<Long, Set<String>> wanted,
-        final Set<String> assets,
-        final List<Document> facts)
+    RunInput(final Request request, final OwnerCopy copy, final Wants.Needs needs, final List<Document> facts)
     {
-        this.state = state;
-        collections = wanted.keySet();
-        amounts = state.hasAllBalances() ? state.balances() :
-            assets.stream().collect(Collectors.toMap((it) -> it, (it) -> state.balances().getOrDefault(it, 0L)));
-        documents.addAll(facts);
-        for (final long collection : collections)
+        this.copy = copy;
+        this.needs = needs;
+        books = Books.of(copy.state());
+        documents = new ArrayList<>(facts);
+        request.factsIn(books).forEach((name, text) -> documents.add(factOf(name, text)));
+        needs.names().forEach((collection, names) ->
         {
             final List<Document> all = documentsOf(collection);
-            final Set<String> names = wanted.get(collection);
-            if (names.contains("") || bytesOf(documents) + bytesOf(all) <= WHOLE_BYTES_MAX)
+            if (names.contains("") || knows(collection, "") && bytesOf(documents) + bytesOf(all) <= WHOLE_BYTES_MAX)
             {
                 whole.add(collection);
                 documents.addAll(all);
@@ -62,30 +55,43 @@ final class RunInput
             {
                 names.forEach((name) -> documents.add(documentOf(collection, name)));
             }
-        }
+        });
     }
 
-    /** True if a collection was read from the store. Of any other, a run can only have read its own writes. */
-    boolean has(final long collection)
+    static Document factOf(final String name, final String text)
     {
-        return collections.contains(collection);
+        return new Document(StoreLimits.SERVICES, name, 1, text.getBytes(UTF_8));
+    }
+
+    /**
+     * True if a document was read from the store, or for an empty name its whole collection. Of any other, a run can
+     * only have read its own write.
+     */
+    boolean knows(final long collection, final String name)
+    {
+        return needs.names().containsKey(collection) &&
+            (!copy.state().partial().contains(collection) || needs.names().get(collection).contains(name));
     }
 
     List<Document> documentsOf(final long collection)
     {
-        return state.documents().stream().filter((it) -> it.collection() == collection).toList();
+        return copy.state().documentsOf(collection);
     }
 
     /** Returns a document, which has the version ABSENT if it does not exist. */
     Document documentOf(final long collection, final String name)
     {
-        return documentsOf(collection).stream().filter((it) -> it.name().equals(name)).findFirst()
-            .orElse(new Document(collection, name, StoreLimits.ABSENT, new byte[0]));
+        return Document.find(copy.state().documents(), collection, name);
     }
 
-    private static int bytesOf(final List<Document> some)
+    static int bytesOf(final List<Document> some)
     {
-        return some.stream().mapToInt((it) -> ENTRY_BYTES + StoreLimits.NAME_BYTES_MAX + it.contents().length).sum();
+        int bytes = 0;
+        for (final Document it : some)
+        {
+            bytes += ENTRY_BYTES + StoreLimits.NAME_BYTES_MAX + it.contents().length;
+        }
+        return bytes;
     }
 
     static byte[] newKey(final RandomGenerator secrets)
@@ -95,9 +101,20 @@ final class RunInput
         return key;
     }
 
-    /** Adds the groups and the data to a message that has its fields. */
-    int encode(final RunCallEncoder message, final Request request, final byte[] key)
+    /** Returns the RunCall for the id of a request. */
+    LongFunction<Outbox.Encoding> messageOf(final ServiceCall call, final int nodeId, final byte[] key)
     {
+        final Request request = call.request;
+        return (requestId) -> (buffer, header) -> encode(new RunCallEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .requestId(requestId).callId(call.id).accountId(request.owner() == Books.CLUSTER ? 0 : request.owner())
+            .timeMs(call.timeMs).nodeId(nodeId).trigger(request.trigger()), request, key);
+    }
+
+    private int encode(final RunCallEncoder message, final Request request, final byte[] key)
+    {
+        final OwnerState state = copy.state();
+        final Map<String, Long> amounts = state.hasAllBalances() ? state.balances() : needs.assets().stream()
+            .collect(Collectors.toMap((it) -> it, (it) -> state.balances().getOrDefault(it, 0L)));
         message.resultBytesMax(request.resultBytesMax())
             .lacksBalances(state.hasAllBalances() ? BooleanType.FALSE : BooleanType.TRUE);
         final RunCallEncoder.BalancesEncoder balances = message.balancesCount(amounts.size());

@@ -4,6 +4,7 @@ import io.muster.codecs.CallRanDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.match.TextHash;
 import io.muster.node.time.RunClock;
+import io.muster.world.link.AgentTasks;
 import io.muster.world.link.Outbox;
 
 import java.util.Comparator;
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
 /**
- * Sends runs to the game nodes. Thread-safe.
+ * Sends runs to the game nodes.
  * <p>
  * All world nodes choose the same game node for an account, and repeat a run there while that node is alive. So one
  * game node sees all attempts of a call, and starts none beside a slow one. A run changes nothing, so the run of a
@@ -40,7 +41,7 @@ final class Runners
     private final Map<Integer, Long> aliveUntilNs = new HashMap<>();
     private final Catalog catalog;
     private final Outbox outbox;
-    private final Pauses pauses;
+    private final AgentTasks agent;
 
     private long lastRequestId;
     private long scanNs;
@@ -59,16 +60,16 @@ final class Runners
     }
 
     /** @param startMs keeps the ids of requests apart from those of an earlier process. */
-    Runners(final Catalog catalog, final Outbox outbox, final Pauses pauses, final long startMs)
+    Runners(final Catalog catalog, final Outbox outbox, final AgentTasks agent, final long startMs)
     {
         this.catalog = catalog;
         this.outbox = outbox;
-        this.pauses = pauses;
+        this.agent = agent;
         lastRequestId = startMs << 16;
     }
 
     /** @param message returns the RunCall with an id. The future never fails. */
-    synchronized CompletableFuture<Run> run(final Request request, final LongFunction<Outbox.Encoding> message)
+    CompletableFuture<Run> run(final Request request, final LongFunction<Outbox.Encoding> message)
     {
         if (catalog.isKnown() && catalog.find(request.trigger(), request.name()) == null)
         {
@@ -78,7 +79,7 @@ final class Runners
         run.request = request;
         run.message = message;
         run.id = ++lastRequestId;
-        run.beganNs = pauses.nowNs();
+        run.beganNs = agent.nowNs();
         sent.put(run.id, run);
         send(run);
         return run.result;
@@ -88,10 +89,10 @@ final class Runners
     {
         final List<Integer> all = catalog.nodesWith(run.request.trigger(), run.request.name());
         final List<Integer> replying =
-            all.stream().filter((it) -> avoidedUntilNs.getOrDefault(it, Long.MIN_VALUE) <= pauses.nowNs()).toList();
+            all.stream().filter((it) -> avoidedUntilNs.getOrDefault(it, Long.MIN_VALUE) <= agent.nowNs()).toList();
         final List<Integer> nodes = !replying.isEmpty() ? catalog.nearestOf(replying) :
             all.stream().min(Comparator.comparing(avoidedUntilNs::get)).stream().toList();
-        run.sentNs = pauses.nowNs();
+        run.sentNs = agent.nowNs();
         final long caller =
             TextHash.mix(run.request.owner() == Books.CLUSTER ? run.request.digest() : run.request.owner());
         run.nodeId = nodes.contains(run.nodeId) ? run.nodeId :
@@ -104,24 +105,19 @@ final class Runners
 
     void on(final CallRanDecoder packet)
     {
-        final Sent run = take(packet.requestId());
+        final Sent run = sent.remove(packet.requestId());
         if (run != null)
         {
             run.result.complete(Run.of(packet));
         }
     }
 
-    private synchronized Sent take(final long requestId)
+    void onOffer(final int nodeId)
     {
-        return sent.remove(requestId);
+        aliveUntilNs.put(nodeId, agent.nowNs() + SILENT_NS);
     }
 
-    synchronized void onOffer(final int nodeId)
-    {
-        aliveUntilNs.put(nodeId, pauses.nowNs() + SILENT_NS);
-    }
-
-    synchronized void onNodeGone(final int nodeId)
+    void onNodeGone(final int nodeId)
     {
         aliveUntilNs.remove(nodeId);
         avoidedUntilNs.remove(nodeId);
@@ -139,7 +135,7 @@ final class Runners
         }
     }
 
-    private synchronized List<Sent> repeatAndTakeExpired(final long nowNs, final long waitNs)
+    private List<Sent> repeatAndTakeExpired(final long nowNs, final long waitNs)
     {
         final List<Sent> expired = sent.values().stream().filter((it) -> nowNs - it.beganNs >= waitNs).toList();
         expired.forEach((it) -> sent.remove(it.id));

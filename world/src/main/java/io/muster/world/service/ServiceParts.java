@@ -1,38 +1,36 @@
 package io.muster.world.service;
 
-import io.muster.world.debt.Debts;
-import io.muster.world.leaderboard.LeaderboardChanges;
+import io.muster.world.link.AgentTasks;
 import io.muster.world.link.Outbox;
-import io.muster.world.profile.Profiles;
+import io.muster.world.store.AgentStore;
+import io.muster.world.store.Change;
+import io.muster.world.store.Commit;
 import io.muster.world.store.Store;
-import io.muster.world.stream.EventPublisher;
 
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
 
-/** The objects that the steps of calls share. The constructor is the composition root of this package. */
+/** The objects that calls and work share. The constructor is the composition root of this package. */
 final class ServiceParts
 {
-    final Pauses pauses = new Pauses();
     final CallStatistics statistics = new CallStatistics();
+    final OwnerCopies copies = new OwnerCopies();
 
-    /** By the label of a method, the collections that it has wanted. Its next call reads them at once. */
-    final Map<String, Set<Long>> collections = new ConcurrentHashMap<>();
-
-    /** By the label of a method, some balances that its last call has read. */
-    final Map<String, Set<String>> assets = new ConcurrentHashMap<>();
+    /** By the label of a method, what its next call reads at once. */
+    final Map<String, Wants.Needs> learnt = new HashMap<>();
+    final AgentTasks agent;
     final Store store;
     final Outbox outbox;
-    final EventPublisher events;
+    final Services.Neighbours others;
     final ServiceEnvironment environment;
     final Catalog catalog;
     final Runners runners;
-    final Receivers receivers;
-    final People people;
     final Reservations reservations;
-    final Deliveries deliveries;
-    final CallLanes lanes = new CallLanes(this);
+    final Calls calls = new Calls(this);
+    final People people = new People(this);
+    final Receivers receivers = new Receivers(this);
+    final Deliveries deliveries = new Deliveries(this);
     final Inboxes inboxes = new Inboxes(this);
     final Creations creations = new Creations(this);
     final Asks asks = new Asks(this);
@@ -44,28 +42,28 @@ final class ServiceParts
     final FaultReports faults = new FaultReports(this);
 
     ServiceParts(
-        final Store store,
-        final Outbox outbox,
-        final Profiles profiles,
-        final EventPublisher events,
-        final Debts debts,
-        final LeaderboardChanges scores,
+        final Store anyThread, final Outbox outbox, final Services.Neighbours others,
         final ServiceEnvironment environment)
     {
-        this.store = store;
         this.outbox = outbox;
-        this.events = events;
+        this.others = others;
         this.environment = environment;
+        agent = new AgentTasks(outbox::wake);
+        store = new AgentStore(anyThread, agent);
         catalog = new Catalog(store, outbox);
-        runners = new Runners(catalog, outbox, pauses, environment.clock().time());
-        receivers = new Receivers(store, profiles);
-        people = new People(this, profiles);
-        reservations = new Reservations(store, environment.clock(), pauses);
-        deliveries = new Deliveries(this, debts, scores);
+        runners = new Runners(catalog, outbox, agent, environment.clock().time());
+        reservations = new Reservations(store, environment.clock(), agent);
     }
 
     long nowMs()
     {
         return environment.clock().time();
+    }
+
+    /** Commits changes with their own conditions. The future fails unless they are stored, or the owner is deleted. */
+    CompletableFuture<Void> commit(final long owner, final Change... changes)
+    {
+        return store.commit(Commit.of(owner, changes))
+            .thenAccept((outcome) -> Futures.requireUnlessDeleted(outcome.code()));
     }
 }

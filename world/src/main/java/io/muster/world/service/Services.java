@@ -35,11 +35,17 @@ import java.util.function.Consumer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** The services in a world node: calls of players and of the backend, and the work that waits in the store. */
+/**
+ * The services in a world node: calls of players and of the backend, and the work that waits in the store. Only the
+ * agent calls the methods, unless they say otherwise.
+ */
 public final class Services
 {
     /** From this attempt on, a player learns that the store is away, although an earlier attempt may be stored. */
     private static final int SILENT_ATTEMPTS = 8;
+
+    /** The agent may share its thread with those that carry the packets of games. */
+    private static final int TASKS_PER_CYCLE = 64;
 
     private final ServiceParts parts;
     private final Jobs jobs;
@@ -61,8 +67,7 @@ public final class Services
         final ServiceEnvironment environment,
         final Consumer<String> warnings)
     {
-        parts = new ServiceParts(store, outbox, others.profiles, others.events, others.debts, others.scores,
-            environment);
+        parts = new ServiceParts(store, outbox, others, environment);
         jobs = new Jobs(parts);
         refunds = new RefundPolls(parts);
         hooks = new Hooks(parts, new Closings(parts, warnings));
@@ -78,7 +83,7 @@ public final class Services
         return new WorkOperations(parts);
     }
 
-    /** Returns the failed tasks of all owners on the node that searches, else 0. Only the agent calls this method. */
+    /** Returns the failed tasks of all owners on the node that searches, else 0. */
     public int failedCount()
     {
         return failedCount;
@@ -105,7 +110,7 @@ public final class Services
     /** @param isSearcher true on the one node that searches for due work. @return work done. */
     public int poll(final long nowNs, final boolean isSearcher)
     {
-        final int ended = parts.pauses.poll(nowNs);
+        final int work = parts.agent.poll(nowNs, TASKS_PER_CYCLE);
         parts.runners.poll(nowNs, RunClock.INSTANCE.isStarved());
         if (isAccepted)
         {
@@ -118,13 +123,13 @@ public final class Services
                 refunds.poll(nowNs);
             }
         }
-        return ended;
+        return work;
     }
 
     public void on(final ServicesOfferedDecoder packet)
     {
         parts.runners.onOffer(packet.nodeId());
-        parts.catalog.on(packet, parts.pauses.nowNs());
+        parts.catalog.on(packet, parts.agent.nowNs());
     }
 
     public void on(final CallRanDecoder packet)
@@ -176,9 +181,9 @@ public final class Services
         if (admits(caller))
         {
             final Request request = new Request(caller.accountId(), Trigger.PLAYER, call.method(), call.arguments(),
-                Request.CALLS, receipt, null, call.takesParts() == BooleanType.TRUE, null);
+                Request.CALLS, receipt, null, null, call.takesParts() == BooleanType.TRUE, null);
             final int start = request.takesParts() ? Math.max(0, call.start()) : 0;
-            (start == 0 ? parts.lanes.submit(request) : ResultParts.stored(
+            (start == 0 ? parts.calls.submit(request) : ResultParts.stored(
                 parts.store, request.owner(), request.list(), request.receipt(), request.digest()))
                 .thenAccept((reply) -> answer(caller, attempt, reply, start));
         }
@@ -220,9 +225,8 @@ public final class Services
     public CompletableFuture<Reply> call(
         final long accountId, final String method, final String arguments, final long keyHash)
     {
-        final Request request =
-            new Request(Books.ownerOf(accountId), Trigger.BACKEND, method, arguments, Request.KEYS, keyHash, null);
-        return parts.lanes.submit(request);
+        return parts.agent.enter(() -> parts.calls.submit(new Request(Books.ownerOf(accountId), Trigger.BACKEND, method,
+            arguments, Request.KEYS, keyHash, null, null, true, null)));
     }
 
     /** Returns the write of a game as the store shall get it. */
@@ -231,24 +235,31 @@ public final class Services
         return GameTrades.withWork(write);
     }
 
-    /** Does the work of a write from {@link #withWork} that has just been stored. */
+    /** Does the work of a write from {@link #withWork} that has just been stored. Any thread may call this method. */
     public void onStored(final Write write)
     {
-        parts.deliveries.deliverAll(write.owner(),
-            write.changes().stream().filter((it) -> it.collection() == StoreLimits.SERVICES).toList());
-        if (write.isRelease() && !parts.catalog.methods().isEmpty())
+        parts.agent.execute(() ->
         {
-            parts.due.onSeatEnded(write.owner());
-        }
+            parts.copies.take(write.owner());
+            parts.deliveries.deliverAll(write.owner(),
+                write.changes().stream().filter((it) -> it.collection() == StoreLimits.SERVICES).toList());
+            if (write.isRelease() && !parts.catalog.methods().isEmpty())
+            {
+                parts.due.onSeatEnded(write.owner());
+            }
+        });
     }
 
-    /** Completes soon: with true if the next seat of an account may load, with false if the seat must ask again. */
+    /**
+     * Completes soon: with true if the next seat of an account may load, with false if the seat must ask again. Any
+     * thread may call this method.
+     */
     public CompletableFuture<Boolean> beforeSeat(final long accountId)
     {
-        return parts.due.beforeSeat(accountId);
+        return parts.agent.enter(() -> parts.due.beforeSeat(accountId));
     }
 
-    /** Returns the methods, with this node's counts. */
+    /** Returns the methods, with this node's counts. Any thread may call this method. */
     public ObjectNode describe()
     {
         final ObjectNode page = Task.JSON.createObjectNode();

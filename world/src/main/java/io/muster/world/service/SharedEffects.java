@@ -19,7 +19,7 @@ final class SharedEffects
 {
     private final ServiceParts parts;
     private final Plan plan;
-    private final Execution call;
+    private final ServiceCall call;
     private final Books books;
     private final Run run;
     private final boolean isGuild;
@@ -27,7 +27,7 @@ final class SharedEffects
     /** The task of the run's question, or null. */
     Task ask;
 
-    SharedEffects(final ServiceParts parts, final Plan plan, final Execution call, final Books books, final Run run)
+    SharedEffects(final ServiceParts parts, final Plan plan, final ServiceCall call, final Books books, final Run run)
     {
         this.parts = parts;
         this.plan = plan;
@@ -35,11 +35,6 @@ final class SharedEffects
         this.books = books;
         this.run = run;
         isGuild = Owners.guildIdOf(call.request.owner()) != 0;
-        if (call.request.question() != null && !books.has(Books.KEY))
-        {
-            plan.changes().add(Books.keyed(call.request.question().key(), StoreLimits.ANY_VERSION));
-            OwnerSample.add(parts.store, call.request.question().key());
-        }
     }
 
     /** Takes any effect, and passes over those of other parts. */
@@ -152,12 +147,5 @@ final class SharedEffects
     {
         return key.startsWith("guild/") ?
             parts.people.hasGuild(Owners.guildIdOf(Owners.ofShared(key))) : Futures.of(true);
-    }
-
-    /** Returns the text for the receipt of the call. */
-    String receiptOf(final String result)
-    {
-        return ask != null ? Asks.pointerTo(ask) :
-            call.request.question() != null ? Task.textOf(new Asks.Answered(result, Goods.of(run))) : result;
     }
 }

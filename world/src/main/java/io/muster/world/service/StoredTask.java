@@ -78,12 +78,6 @@ record StoredTask(Document document, Task task)
         return task.kind() == Task.Sort.RUN ? Trigger.valueOf(task.name().split(" ", 2)[0]) : null;
     }
 
-    /** Returns the name of a call or a send, as in RunCall. */
-    String called()
-    {
-        return task.name().substring(task.name().indexOf(' ') + 1);
-    }
-
     /** Returns the change that stores a task under the key of this work. */
     Change put(final Task next, final long dueMs)
     {

@@ -3,6 +3,7 @@ package io.muster.world.service;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.codecs.world.Writers;
@@ -188,6 +189,19 @@ record Task(
     Task after(final TaskFailure newFailure)
     {
         return new Task(kind, id, callId, timeMs, account, name, text, terms, hold, delays + 1, newFailure);
+    }
+
+    /** Returns this work with the key of its random numbers. */
+    Task keyed(final byte[] key)
+    {
+        return new Task(kind, id, callId, timeMs, account, name, text, terms, hold, delays,
+            new TaskFailure(RefusalCode.NONE, "", 0, timeMs, 0, 0, key));
+    }
+
+    /** Returns the name of a call or a send, as in RunCall. */
+    String called()
+    {
+        return name.substring(name.indexOf(' ') + 1);
     }
 
     /** Returns the same contents as new work for another owner. */

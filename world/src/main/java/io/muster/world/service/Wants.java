@@ -3,11 +3,13 @@ package io.muster.world.service;
 import io.muster.codecs.EffectKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Document;
+import io.muster.world.store.Read;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,60 +18,100 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The reads of one call. A run that lacks a document, a balance or a {@link Facts fact} ends with the effect WANT, and
- * the next run gets what it has wanted.
+ * the next run gets what it has wanted. The first run gets what the last call of its method has read.
  */
 final class Wants
 {
-    /** Collections, and balances, that are read for a method before it wants them. */
-    private static final int LEARNT_MAX = 8;
+    /** The collections of a method that are read before it wants them, and the names of documents and assets. */
+    private static final int LEARNT_COLLECTIONS_MAX = 8;
+    private static final int LEARNT_NAMES_MAX = 16;
 
-    /** After so many wants a run gets the whole collection or all balances, which is cheaper than further runs. */
-    private static final int SINGLE_MAX = 8;
+    /** After so many wants a run gets all balances, or the whole collection, which is cheaper than further runs. */
+    private static final int SINGLE_ASSETS_MAX = 8;
+    private static final int SINGLE_DOCUMENTS_MAX = 16;
 
     /** Above the reads of any run. Only a call that reads other things after each conflict wants more. */
     private static final int WANTS_MAX = 1_024;
 
-    private final List<Run.Effect> wanted = new ArrayList<>();
     private final List<Document> facts = new ArrayList<>();
     private final ServiceParts parts;
     private final Request request;
     private final String label;
+
+    private Needs needs;
+    private int wanted;
+
+    /**
+     * The names of documents by their collections, and of assets. An empty name stands for all. Never changed, since
+     * calls share it.
+     */
+    record Needs(Map<Long, Set<String>> names, Set<String> assets)
+    {
+        static final Needs NONE = new Needs(Map.of(), Set.of());
+
+        Needs with(final long collection, final String name)
+        {
+            final Map<Long, Set<String>> allNames = new TreeMap<>(names);
+            final Set<String> more =
+                new TreeSet<>(collection == Keyword.NONE ? assets : names.getOrDefault(collection, Set.of()));
+            more.add(name);
+            allNames.put(collection, more);
+            return collection == Keyword.NONE ? new Needs(names, more) : new Needs(allNames, assets);
+        }
+    }
 
     Wants(final ServiceParts parts, final Request request, final String label)
     {
         this.parts = parts;
         this.request = request;
         this.label = label;
+        needs = parts.learnt.getOrDefault(label, Needs.NONE);
     }
 
-    /** Reads the input of the next run, with the owner's {@link Books}. The future never fails. */
+    /** Reads the input of the next run. The future fails if a draft lacks it. */
     CompletableFuture<RunInput> read(final OwnerDraft draftOrNull)
     {
-        final Map<Long, Set<String>> names = new TreeMap<>();
-        parts.collections.getOrDefault(label, Set.of()).forEach((it) -> names.put(it, new TreeSet<>()));
-        names.put(Keyword.NONE, new TreeSet<>(parts.assets.getOrDefault(label, Set.of())));
-        for (int i = 0; i < wanted.size(); i++)
+        if (draftOrNull == null)
         {
-            names.computeIfAbsent(wanted.get(i).collection(), (same) -> new TreeSet<>())
-                .add(i >= SINGLE_MAX ? "" : wanted.get(i).name());
+            return read(parts, request.owner(), needs).thenApply(this::inputOf);
         }
-        final Set<String> assets = names.remove(Keyword.NONE);
-        final Set<Long> withBooks = new HashSet<>(names.keySet());
-        withBooks.add(StoreLimits.SERVICES);
-        return (draftOrNull != null ? Futures.of(draftOrNull.state()) :
-            parts.store.read(request.owner(), 0, withBooks, !assets.contains("") ? assets : null))
-            .thenApply((state) -> new RunInput(state, names, assets, Stream.concat(facts.stream(),
-            request.factsIn(Books.of(state)).entrySet().stream().map((it) -> factOf(it.getKey(), it.getValue())))
-            .toList()));
+        Futures.require(areMetBy(draftOrNull.copy) ? RefusalCode.NONE : RefusalCode.STORE_AWAY);
+        return Futures.of(inputOf(draftOrNull.copy));
     }
 
-    private static Document factOf(final String name, final String text)
+    /** Reads the owner of a batch. Only a shared owner is read whole however large it is. The future never fails. */
+    static CompletableFuture<OwnerCopy> readFor(final ServiceParts parts, final List<Request> batch)
     {
-        return new Document(StoreLimits.SERVICES, name, 1, text.getBytes(StandardCharsets.UTF_8));
+        final long owner = batch.getFirst().owner();
+        final Set<String> names = Owners.isShared(owner) ? Set.of("") : Set.of();
+        return read(parts, owner, new Needs(batch.stream()
+            .flatMap((it) -> parts.learnt.getOrDefault(parts.catalog.labelOf(it), Needs.NONE).names.keySet().stream())
+            .distinct().collect(Collectors.toMap((it) -> it, (it) -> names)), names));
+    }
+
+    private static CompletableFuture<OwnerCopy> read(final ServiceParts parts, final long owner, final Needs needs)
+    {
+        final Set<Long> collections = new HashSet<>(needs.names.keySet());
+        collections.add(StoreLimits.SERVICES);
+        final Map<Long, Set<String>> names = new HashMap<>(needs.names);
+        names.values().removeIf((it) -> it.contains(""));
+        return parts.store
+            .read(new Read(owner, 0, collections, needs.assets.contains("") ? null : needs.assets, Set.of(), names))
+            .thenApply((state) -> new OwnerCopy(state, collections));
+    }
+
+    /** True if a whole copy has all that the next run needs. */
+    boolean areMetBy(final OwnerCopy copy)
+    {
+        return copy.collections().containsAll(needs.names.keySet());
+    }
+
+    RunInput inputOf(final OwnerCopy copy)
+    {
+        return new RunInput(request, copy, needs, facts);
     }
 
     /** Notes a want. The future fails if a fact cannot be read. */
@@ -79,26 +121,38 @@ final class Wants
         if (want.collection() == StoreLimits.SERVICES)
         {
             return new Facts(parts, request.owner()).answer(want.contents().length == 0 ? want.name() : want.text())
-                .thenAccept((text) -> facts.add(factOf(want.name(), text)));
+                .thenAccept((text) -> facts.add(RunInput.factOf(want.name(), text)));
         }
-        wanted.add(want);
-        if (want.collection() != Keyword.NONE)
-        {
-            parts.collections.merge(label, Set.of(want.collection()), (known, added) ->
-                Stream.concat(known.stream(), added.stream()).distinct().limit(LEARNT_MAX).collect(Collectors.toSet()));
-        }
+        final int singleMax = want.collection() == Keyword.NONE ? SINGLE_ASSETS_MAX : SINGLE_DOCUMENTS_MAX;
+        needs = needs.with(want.collection(), wanted++ < singleMax ? want.name() : "");
         return Futures.DONE;
     }
 
-    /** Lets the next call of the method begin with the first balances that a complete run has read. */
+    /** Lets the next call of the method begin with the collections so far, and the names that a whole run has read. */
     void learn(final Run run)
     {
-        parts.assets.put(label, run.all(EffectKind.READ_BALANCE).stream().map(Run.Effect::name)
-            .filter((it) -> !it.isEmpty()).limit(LEARNT_MAX).collect(Collectors.toSet()));
+        final Map<Long, Set<String>> names = new TreeMap<>();
+        final Set<String> assets = new TreeSet<>();
+        for (final Needs known : List.of(parts.learnt.getOrDefault(label, Needs.NONE), needs))
+        {
+            known.names.keySet().stream().takeWhile((it) -> names.size() < LEARNT_COLLECTIONS_MAX)
+                .forEach((it) -> names.put(it, new TreeSet<>()));
+        }
+        int count = 0;
+        for (final Run.Effect it : run.effects())
+        {
+            final Set<String> into = it.kind() == EffectKind.READ_BALANCE ? assets : names.get(it.collection());
+            if ((it.kind() == EffectKind.READ || it.kind() == EffectKind.READ_BALANCE) && into != null &&
+                !it.name().isEmpty() && count++ < LEARNT_NAMES_MAX)
+            {
+                into.add(it.name());
+            }
+        }
+        parts.learnt.put(label, new Needs(names, assets));
     }
 
     int count()
     {
-        return wanted.size() + facts.size();
+        return wanted + facts.size();
     }
 }

@@ -2,8 +2,8 @@ package io.muster.world.service;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
-import io.muster.world.outside.Hosts.HostResponse;
 import io.muster.world.outside.Hosts;
+import io.muster.world.outside.Hosts.HostResponse;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
@@ -39,7 +39,7 @@ record WebRequests(ServiceParts parts)
         if (!hosts.has(host))
         {
             return Futures.of(new Reply(
-                RefusalCode.WRITE_MALFORMED, "services.secretsFile lists no host " + host, 0, false, false));
+                RefusalCode.WRITE_MALFORMED, "services.secretsFile lists no host " + host, 0));
         }
         final Outgoing it = Task.read(task.text(), Outgoing.class);
         final long beginByMs = parts.nowMs() + BEGIN_MS;
@@ -49,9 +49,20 @@ record WebRequests(ServiceParts parts)
             Futures.require(outcome.code());
             final StoredTask leased =
                 new StoredTask(new Document(lease.collection(), lease.name(), outcome.version(), new byte[0]), task);
-            hosts.send(host, new Hosts.HostRequest(it.method, it.target, it.type, it.body),
-                Long.toHexString(task.callId()) + "-" + Long.toHexString(task.id()), beginByMs)
-                .thenCompose((response) -> onResponse(owner, leased, it, response));
+            parts.agent.adopt(hosts.send(host, new Hosts.HostRequest(it.method, it.target, it.type, it.body),
+                Long.toHexString(task.callId()) + "-" + Long.toHexString(task.id()), beginByMs))
+                .whenComplete((response, unsent) ->
+                {
+                    if (unsent == null)
+                    {
+                        onResponse(owner, leased, it, response);
+                    }
+                    else if (parts.nowMs() > beginByMs)
+                    {
+                        // The host has a backlog, and would be idle until the lease ends.
+                        start(owner, leased);
+                    }
+                });
             return Reply.OVER;
         });
     }
@@ -65,14 +76,14 @@ record WebRequests(ServiceParts parts)
         {
             final Outgoing next =
                 new Outgoing(sent.method, sent.target, sent.type, sent.body, sent.value, sent.attempts + 1);
-            return parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()), work.put(
+            return parts.commit(owner, Books.delete(work.document()), work.put(
                 task.renewed(Task.textOf(next)),
-                parts.nowMs() + Math.min(PAUSE_MS_MAX, 1_000 * (long)Math.pow(3, sent.attempts)))));
+                parts.nowMs() + Math.min(PAUSE_MS_MAX, 1_000 * (long)Math.pow(3, sent.attempts))));
         }
         final Task whole = runOf(task, sent, response);
         return parts.inboxes.add(owner, Task.bytesOf(whole).length <= RUN_BYTES_MAX ?
             whole : runOf(task, sent, new HostResponse(status, "", "BODY_TOO_LARGE")))
-            .thenCompose((ignored) -> parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()))));
+            .thenCompose((ignored) -> parts.commit(owner, Books.delete(work.document())));
     }
 
     private Task runOf(final Task request, final Outgoing sent, final HostResponse response)

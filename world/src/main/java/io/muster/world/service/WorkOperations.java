@@ -6,7 +6,6 @@ import io.muster.codecs.Trigger;
 import io.muster.codecs.world.Owners;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.Change;
-import io.muster.world.store.Commit;
 import io.muster.world.store.OwnerState;
 
 import java.util.List;
@@ -46,12 +45,12 @@ public final class WorkOperations
     /** Returns a page of the failed work of all accounts, the oldest first. */
     public CompletableFuture<ObjectNode> failed(final long after, final int limit)
     {
-        return parts.failed.list(after, limit + 1).thenCompose((all) ->
+        return parts.agent.enter(() -> parts.failed.list(after, limit + 1).thenCompose((all) ->
             Futures.map(all.stream().limit(limit).toList(), this::jsonWithKeyOf).thenApply((items) ->
             {
                 final ObjectNode page = pageOf(items.stream());
                 return all.size() > limit ? page.put("next", Long.toString(all.get(limit - 1).entry().number())) : page;
-            }));
+            })));
     }
 
     private CompletableFuture<ObjectNode> jsonWithKeyOf(final FailedWork.Listed it)
@@ -107,7 +106,7 @@ public final class WorkOperations
                 case "hook" -> work.trigger().name();
                 case "delivery" -> task.kind().name();
                 case "request", "document" -> task.name();
-                default -> task.terms() == null ? work.called() : task.text();
+                default -> task.terms() == null ? work.task().called() : task.text();
             }).put("state", work.hasFailed() ? "failed" : task.delays() > 0 ? "delayed" : "scheduled")
             .put("attempts", task.delays());
         if (work.dueMs() != StoredTask.NEVER_MS)
@@ -130,7 +129,7 @@ public final class WorkOperations
         {
             final TaskFailure it = task.failure();
             json.put("code", it.code().name()).put("sinceMs", it.sinceMs()).put("callId", it.callId())
-                .put("detail", new Reply(it.code(), it.detail(), 0, false, false).explanation());
+                .put("detail", new Reply(it.code(), it.detail(), 0).explanation());
         }
         return json.put("value", task.terms() == null ? task.text() : Task.JSON.valueToTree(task.terms()).toString());
     }
@@ -162,7 +161,7 @@ public final class WorkOperations
     /** Tries work again now. Returned work is applied to its sender. */
     public CompletableFuture<Outcome> retry(final long accountId, final String id)
     {
-        return ownerOf(accountId, id).thenCompose((owner) -> retryAt(owner, id));
+        return parts.agent.enter(() -> ownerOf(accountId, id).thenCompose((owner) -> retryAt(owner, id)));
     }
 
     private CompletableFuture<Outcome> retryAt(final long owner, final String id)
@@ -187,7 +186,7 @@ public final class WorkOperations
     /** Drops work. An offer or a question is refunded, and a job goes on at its next time. */
     public CompletableFuture<Outcome> cancel(final long accountId, final String id)
     {
-        return ownerOf(accountId, id).thenCompose((owner) -> cancelAt(owner, id));
+        return parts.agent.enter(() -> ownerOf(accountId, id).thenCompose((owner) -> cancelAt(owner, id)));
     }
 
     private CompletableFuture<Outcome> cancelAt(final long owner, final String id)
@@ -201,15 +200,15 @@ public final class WorkOperations
     private List<Change> successorsOf(final StoredTask work)
     {
         final Catalog.Method job =
-            work.trigger() == Trigger.JOB ? parts.catalog.find(Trigger.JOB, work.called()) : null;
+            work.trigger() == Trigger.JOB ? parts.catalog.find(Trigger.JOB, work.task().called()) : null;
         return job != null ? List.of(Jobs.next(job, parts.environment, Math.max(parts.nowMs(), work.task().timeMs()))) :
             work.trigger() == Trigger.ACCOUNT_CREATED ? List.of(Books.touch(Books.CREATED)) : List.of();
     }
 
     private CompletableFuture<Void> replace(final long owner, final StoredTask work, final List<Change> successors)
     {
-        return parts.deliveries.commit(Commit.of(owner,
-            Stream.concat(Stream.of(Books.delete(work.document())), successors.stream()).toArray(Change[]::new)));
+        return parts.commit(owner,
+            Stream.concat(Stream.of(Books.delete(work.document())), successors.stream()).toArray(Change[]::new));
     }
 
     /** An offer that was just accepted has the code OFFER_UNKNOWN. */
@@ -224,7 +223,7 @@ public final class WorkOperations
                 return code == RefusalCode.OFFER_UNKNOWN ? Futures.of(Outcome.ABSENT) :
                     code != RefusalCode.VERSION_CONFLICT || attempt == ATTEMPTS_MAX ?
                     CompletableFuture.failedFuture(error) :
-                    parts.pauses.of(PAUSE_MS).thenCompose((ignored) -> change(owner, id, attempt + 1, step));
+                    parts.agent.pause(PAUSE_MS).thenCompose((ignored) -> change(owner, id, attempt + 1, step));
             });
     }
 

@@ -4,21 +4,27 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.Change;
-import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
 import io.muster.world.store.DueNames;
 
+import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * One pass over the work of an owner, in its order, from one read. Work that fails is put off, and never dropped. The
  * pass ends early if another node has changed a task, since that node then does the rest.
+ * <p>
+ * Work that has failed for a lasting cause holds up nothing. So its repeats come last, and give way to new work.
  */
 final class WorkRound
 {
@@ -31,17 +37,25 @@ final class WorkRound
 
     /** By the line of some sends, the time of the next attempt of the send that they must not overtake. */
     private final Map<String, Long> heldUntilMs = new HashMap<>();
+    private final Queue<StoredTask> queue = new ArrayDeque<>();
     private final ServiceParts parts;
+    private final BooleanSupplier hasNews;
     private final long owner;
     private final long release;
     private final boolean isUnseated;
 
     private long alarmMs = StoredTask.NEVER_MS;
+    private long startMs;
     private int untried;
+    private int repeats;
 
-    /** @param isUnseated true if a seat of the owner has just ended, or a call has made room for a document. */
-    WorkRound(final ServiceParts parts, final long owner, final boolean isUnseated)
+    /**
+     * @param isUnseated true if a seat of the owner has just ended, or a call has made room for a document.
+     * @param hasNews    true once another round waits.
+     */
+    WorkRound(final ServiceParts parts, final long owner, final boolean isUnseated, final BooleanSupplier hasNews)
     {
+        this.hasNews = hasNews;
         this.parts = parts;
         this.owner = owner;
         this.isUnseated = isUnseated;
@@ -53,50 +67,99 @@ final class WorkRound
     {
         return Books.readWithInbox(parts.store, owner).thenCompose((books) ->
         {
-            final List<StoredTask> all = parts.deliveries.idle(books);
-            final long startMs = parts.nowMs();
-            untried = (int)all.stream().filter(StoredTask::isInInbox).count();
-            return Futures.each(all, (it) -> step(it, startMs)).thenCompose((ignored) -> setAlarm(books));
+            startMs = parts.nowMs();
+            queue.addAll(parts.deliveries.idle(books).stream().sorted(Comparator.comparing(this::isRepeat)).toList());
+            untried = (int)queue.stream().filter(StoredTask::isInInbox).count();
+            return Futures.each(List.copyOf(queue), (it) -> queue.peek() == it ? step(queue.remove()) : Futures.DONE)
+                .thenCompose((ignored) -> setAlarm(books));
         }).handle((ignored, error) -> untried);
     }
 
-    private CompletableFuture<?> step(final StoredTask work, final long startMs)
+    /** A new release begins with the work that has failed, so that the order holds. */
+    private boolean isRepeat(final StoredTask work)
     {
-        final Long heldMs = linesOf(work).stream().map(heldUntilMs::get).filter(Objects::nonNull).findFirst()
-            .orElse(null);
+        return work.hasFailed() && !work.mayBeFixedBy(release);
+    }
+
+    private CompletableFuture<?> step(final StoredTask work)
+    {
+        final Long heldMs = heldUntilMsOf(work);
         if (heldMs != null)
         {
             // The search would find a due document outside the inbox again each second.
             return work.isInInbox() || work.dueMs() > startMs ? Futures.DONE :
                 putOff(work, Reply.of(RefusalCode.STORE_AWAY), null, heldMs);
         }
-        if (!isDue(work, startMs))
+        if (!isDue(work))
         {
             onWaiting(work, work.cause(), work.dueMs());
             return Futures.DONE;
         }
-        // A new release begins with the work that has failed, so that the order holds.
-        Futures.require(release == parts.catalog.release() ? RefusalCode.NONE : RefusalCode.VERSION_CONFLICT);
-        untried -= work.isInInbox() ? 1 : 0;
-        final byte[] key = work.trigger() == null ? null : work.task().failure() != null ?
-            work.task().failure().key() : RunInput.newKey(parts.environment.secrets());
-        return Futures.DONE.thenCompose((ignored) -> attempt(work, key))
+        final boolean givesWay = isRepeat(work) && repeats++ > 0 && hasNews.getAsBoolean();
+        Futures.require(givesWay || release != parts.catalog.release() ?
+            RefusalCode.VERSION_CONFLICT : RefusalCode.NONE);
+        if (work.trigger() != null && !isRemovedJob(work))
+        {
+            return call(work);
+        }
+        return Futures.attempt(() -> attempt(work))
             .exceptionally((error) -> Reply.of(ReadRefusal.codeOf(error, RefusalCode.STORE_AWAY)))
-            .thenCompose((reply) ->
-            {
-                Futures.require(reply.isRepeat() ? RefusalCode.VERSION_CONFLICT : RefusalCode.NONE);
-                return reply.code() == RefusalCode.NONE ? Futures.DONE :
-                    putOff(work, reply, key, nextMsOf(work, reply.code()));
-            });
+            .thenCompose((reply) -> onAttempted(work, reply, null));
     }
 
-    private boolean isDue(final StoredTask work, final long nowMs)
+    private Long heldUntilMsOf(final StoredTask work)
+    {
+        return heldUntilMs.isEmpty() ? null :
+            linesOf(work).stream().map(heldUntilMs::get).filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    /** The job was removed before its time, so no run is owed. */
+    private boolean isRemovedJob(final StoredTask work)
+    {
+        return work.trigger() == Trigger.JOB && work.task().delays() == 0 && parts.catalog.isKnown() &&
+            parts.catalog.find(Trigger.JOB, work.task().called()) == null;
+    }
+
+    /** New sends that follow each other share a commit. All attempts of work have the same key. */
+    private CompletableFuture<?> call(final StoredTask first)
+    {
+        final List<StoredTask> batch = Stream.concat(Stream.of(first), queue.stream()
+            .takeWhile((it) -> isNewSend(first) && isNewSend(it)).limit(CallBatch.CALLS_MAX - 1)).toList();
+        final List<Request> requests = batch.stream().map((it) -> Request.of(owner, it, it.task().failure() != null ?
+            it.task().failure().key() : RunInput.newKey(parts.environment.secrets()))).toList();
+        return parts.calls.submit(requests).thenCompose((replies) ->
+        {
+            IntStream.range(1, replies.size()).forEach((i) -> queue.remove());
+            return Futures.each(IntStream.range(0, replies.size()).boxed().toList(), (i) ->
+            {
+                final Reply it = replies.get(i);
+                final boolean isOver = !it.mayPass() && !it.isRepeat() && it.code() != RefusalCode.OWNER_DELETED;
+                return onAttempted(batch.get(i), isOver ? Reply.OVER : it, requests.get(i).key());
+            });
+        });
+    }
+
+    private boolean isNewSend(final StoredTask work)
+    {
+        return work.isInInbox() && work.trigger() == Trigger.TIMER && work.task().delays() == 0 &&
+            heldUntilMsOf(work) == null;
+    }
+
+    /** @param reply NONE if the work is over, which it is also after a final refusal. */
+    private CompletableFuture<Void> onAttempted(final StoredTask work, final Reply reply, final byte[] key)
+    {
+        untried -= work.isInInbox() ? 1 : 0;
+        Futures.require(reply.isRepeat() ? RefusalCode.VERSION_CONFLICT : RefusalCode.NONE);
+        return reply.code() == RefusalCode.NONE ? Futures.DONE : putOff(work, reply, key, nextMsOf(work, reply.code()));
+    }
+
+    private boolean isDue(final StoredTask work)
     {
         final boolean mayAwaitSeat = work.cause() == RefusalCode.DOCUMENT_IN_PLAY ||
             work.task().kind() == Task.Sort.ARRIVED ||
             work.cause() == RefusalCode.NONE && work.task().delays() > 0;
-        return work.dueMs() <= nowMs || work.isReceived() && work.task().delays() == 0 || work.mayBeFixedBy(release) ||
-            isUnseated && mayAwaitSeat;
+        return work.dueMs() <= startMs || work.isReceived() && work.task().delays() == 0 ||
+            work.mayBeFixedBy(release) || isUnseated && mayAwaitSeat;
     }
 
     /** Returns the lines of a send: all sends between its two owners, and those with its record. */
@@ -118,35 +181,19 @@ final class WorkRound
         }
     }
 
-    /** Returns NONE if the work is over, which it is also after a final refusal. */
-    private CompletableFuture<Reply> attempt(final StoredTask work, final byte[] key)
+    private CompletableFuture<Reply> attempt(final StoredTask work)
     {
-        final Reply over = Reply.OVER;
-        if (work.trigger() == null)
+        return switch (work.task().kind())
         {
-            return switch (work.task().kind())
-            {
-                case ASK -> parts.asks.resume(owner, work);
-                case ARRIVED -> parts.gifts.unpack(owner, work);
-                case VISIT -> new Visits(parts).step(owner, work);
-                case REQUEST -> new WebRequests(parts).start(owner, work);
-                case FOLLOW -> parts.purchases.follow(owner, work);
-                default -> work.isInInbox() ? Futures.of(Reply.of(RefusalCode.RECEIVER_UNKNOWN)) :
-                    parts.deliveries.deliver(owner, work.document()).thenApply((ignored) -> over);
-            };
-        }
-        if (work.trigger() == Trigger.JOB && work.task().delays() == 0 && parts.catalog.isKnown() &&
-            parts.catalog.find(Trigger.JOB, work.called()) == null)
-        {
-            // The job was removed before its time, so no run is owed.
-            return parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()))).thenApply((it) -> over);
-        }
-        final Document stored = work.document();
-        final Document keyed = new Document(stored.collection(), stored.name(), stored.version(),
-            Task.bytesOf(work.task().after(failureOf(work, over, key))));
-        return parts.lanes.submit(new Request(owner, work.trigger(), work.called(), work.task().text(), null, 0, keyed))
-            .thenApply((reply) ->
-            reply.mayPass() || reply.isRepeat() || reply.code() == RefusalCode.OWNER_DELETED ? reply : over);
+            case RUN -> parts.commit(owner, Books.delete(work.document())).thenApply((ignored) -> Reply.OVER);
+            case ASK -> parts.asks.resume(owner, work);
+            case ARRIVED -> parts.gifts.unpack(owner, work);
+            case VISIT -> new Visits(parts).step(owner, work);
+            case REQUEST -> new WebRequests(parts).start(owner, work);
+            case FOLLOW -> parts.purchases.follow(owner, work);
+            default -> work.isInInbox() ? Futures.of(Reply.of(RefusalCode.RECEIVER_UNKNOWN)) :
+                parts.deliveries.deliver(owner, work.document()).thenApply((ignored) -> Reply.OVER);
+        };
     }
 
     private TaskFailure failureOf(final StoredTask work, final Reply reply, final byte[] key)
@@ -176,8 +223,8 @@ final class WorkRound
                 return putOff(work, Reply.of(RefusalCode.STORE_AWAY), key, nextMsOf(work, RefusalCode.STORE_AWAY));
             }
             onWaiting(work, reply.code(), dueMs);
-            return parts.deliveries.commit(Commit.of(owner, Books.delete(work.document()),
-                work.put(work.task().after(failureOf(work, reply, key)), dueMs)));
+            return parts.commit(owner, Books.delete(work.document()),
+                work.put(work.task().after(failureOf(work, reply, key)), dueMs));
         });
     }
 
@@ -187,7 +234,7 @@ final class WorkRound
         final List<Document> old = books.waiting().stream().filter(DueNames::isAlarm).toList();
         final List<Change> next = alarmMs == StoredTask.NEVER_MS ? List.of() : List.of(Inboxes.alarm(alarmMs));
         return old.stream().map(Document::name).toList().equals(next.stream().map(Change::name).toList()) ?
-            Futures.DONE : parts.deliveries.commit(Commit.of(owner,
-            Stream.concat(old.stream().map(Books::delete), next.stream()).toArray(Change[]::new)));
+            Futures.DONE : parts.commit(owner,
+            Stream.concat(old.stream().map(Books::delete), next.stream()).toArray(Change[]::new));
     }
 }

@@ -1,6 +1,8 @@
 /**
- * Calls of services, and the work that they leave behind. {@link io.muster.world.service.Services} is the class to read
- * first, and {@code docs/internals/services.md} has the design. The agent's thread passes the messages in; the steps of
- * a call run on the threads that complete its futures.
+ * Calls of services, and the work that they leave behind. Read {@code ServiceCall} first;
+ * {@code docs/internals/services.md} has the design.
+ * <p>
+ * The agent's thread owns all state. Other threads come in through {@link io.muster.world.link.AgentTasks}, which must
+ * also adopt each future of another thread before a step follows it.
  */
 package io.muster.world.service;

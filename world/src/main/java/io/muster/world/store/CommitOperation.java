@@ -4,10 +4,9 @@ import io.muster.codecs.ChangeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.StoreLimits;
 
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +30,7 @@ final class CommitOperation extends Operation<CommitOutcome>
         super(commit.owner(), Kind.WRITE);
         this.commit = commit;
         this.holderLostAfterMs = holderLostAfterMs;
-        changes = commit.chain().flatMap((it) -> it.changes().stream()).toList();
+        changes = commit.allChanges();
         formCode = WriteDraft.checkForm(changes);
         changed = changes().filter((it) -> it.kind() != ChangeKind.ADD && !StoreLimits.isInternal(it.collection()))
             .map(Change::collection).collect(Collectors.toSet());
@@ -74,7 +73,8 @@ final class CommitOperation extends Operation<CommitOutcome>
             return refuse(RefusalCode.OWNER_DELETED);
         }
         final ListChanges receipt = append == null ? null : receiptOf(rows);
-        if (!commit.followers().isEmpty() && (receipt == null || receipt.entries().size() <= commit.followers().size()))
+        if (append != null && !commit.followers().isEmpty() &&
+            (receipt == null || receipt.entries().size() <= commit.followers().size()))
         {
             return refuse(RefusalCode.VERSION_CONFLICT);
         }
@@ -127,16 +127,24 @@ final class CommitOperation extends Operation<CommitOutcome>
         return null;
     }
 
+    /** A database that was restored gives a version again, so the contents count too where the rows have them. */
     private boolean areReadsUnchanged(final OwnerRows rows)
     {
         final Commit.Reads reads = commit.reads();
-        final Map<DocumentKey, Long> versions = new HashMap<>();
-        reads.documents().forEach((it) -> versions.put(new DocumentKey(it.collection(), it.name()), it.version()));
-        return versions.entrySet().stream().allMatch((it) -> it.getValue() ==
-            (rows.documents.containsKey(it.getKey()) ? rows.documents.get(it.getKey()).version() :
-                StoreLimits.ABSENT)) &&
-            rows.documents.keySet().stream()
-            .allMatch((it) -> !reads.collections().contains(it.collection()) || versions.containsKey(it)) &&
+        final Set<DocumentKey> known = new HashSet<>();
+        for (final Document it : reads.documents())
+        {
+            final DocumentKey key = new DocumentKey(it.collection(), it.name());
+            final DocumentRow row = rows.documents.get(key);
+            known.add(key);
+            if (row == null ? it.version() != StoreLimits.ABSENT : it.version() != row.version() ||
+                reads.collections().contains(it.collection()) && !Arrays.equals(it.contents(), row.contents()))
+            {
+                return false;
+            }
+        }
+        return rows.documents.keySet().stream()
+            .allMatch((it) -> known.contains(it) || !reads.collections().contains(it.collection())) &&
             reads.balances().entrySet().stream()
             .allMatch((it) -> it.getValue().equals(rows.balances.getOrDefault(it.getKey(), 0L))) &&
             (!reads.hasAllBalances() || reads.balances().keySet().containsAll(rows.balances.keySet()));

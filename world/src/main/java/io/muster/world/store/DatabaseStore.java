@@ -13,7 +13,6 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -208,12 +207,9 @@ public final class DatabaseStore implements Store
     }
 
     @Override
-    public CompletableFuture<OwnerState> read(
-        final long owner, final long fence, final Set<Long> collections, final Set<String> assets,
-        final Set<Long> readOnly)
+    public CompletableFuture<OwnerState> read(final Read read)
     {
-        return router.submit(
-            new ReadOperation(owner, fence, collections, assets, readOnly, settings.holderLostAfterMs()));
+        return router.submit(new ReadOperation(read, settings.holderLostAfterMs()));
     }
 
     @Override

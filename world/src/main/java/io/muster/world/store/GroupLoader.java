@@ -23,6 +23,8 @@ final class GroupLoader
     private final List<Object[]> marks = new ArrayList<>();
     private final List<Object[]> documents = new ArrayList<>();
     private final List<Object[]> collections = new ArrayList<>();
+    private final List<Object[]> samples = new ArrayList<>();
+    private final List<Object[]> named = new ArrayList<>();
     private final List<Object[]> allDocuments = new ArrayList<>();
     private final List<Object[]> balances = new ArrayList<>();
     private final List<Object[]> allBalances = new ArrayList<>();
@@ -99,7 +101,10 @@ final class GroupLoader
         }
         else
         {
-            query.collections().forEach((it) -> collections.add(new Object[]{ owner, Keyword.text(it) }));
+            query.collections().forEach((it) ->
+                (query.names().containsKey(it) ? samples : collections).add(new Object[]{ owner, Keyword.text(it) }));
+            query.names().forEach((collection, names) ->
+                names.forEach((it) -> named.add(new Object[]{ owner, Keyword.text(collection), it })));
         }
         if (query.assets() == null)
         {
@@ -129,6 +134,9 @@ final class GroupLoader
             "WHERE owner = ? AND collection = ? AND name = ?", documents,
             (row) -> ownerOf(row).documents.put(keyOf(row), new DocumentRow(row.getLong(4), row.getInt(5), null)));
         sql.queueForEachKey(DOCUMENTS + " AND collection = ?", collections, this::onDocument);
+        sql.queueForEachKey(DOCUMENTS + " AND collection = ? LIMIT " + (ReadOperation.UNNAMED_DOCUMENTS_MAX + 1),
+            samples, this::onDocument);
+        sql.queueForEachKey(DOCUMENTS + " AND collection = ? AND name = ?", named, this::onDocument);
         sql.queueForEachKey(DOCUMENTS, allDocuments, this::onDocument);
     }
 

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -19,29 +18,24 @@ final class ReadOperation extends Operation<OwnerState>
     /** So many balances are read without a need, which saves most calls of services a second run. */
     private static final int UNNAMED_BALANCES_MAX = 128;
 
+    /** A collection with so many documents is read whole, for the same reason. */
+    static final int UNNAMED_DOCUMENTS_MAX = 64;
+
+    private final Read read;
     private final long fence;
     private final boolean isNoted;
     private final Set<Long> collections;
-    private final Set<String> assets;
-    private final Set<Long> readOnly;
     private final long holderLostAfterMs;
 
     private boolean isHolderLost;
 
-    ReadOperation(
-        final long owner,
-        final long fence,
-        final Set<Long> collections,
-        final Set<String> assets,
-        final Set<Long> readOnly,
-        final long holderLostAfterMs)
+    ReadOperation(final Read read, final long holderLostAfterMs)
     {
-        super(owner, fence == 0 ? Kind.READ : Kind.LOAD);
-        this.fence = fence;
-        this.assets = assets;
-        this.readOnly = readOnly;
-        isNoted = fence != 0 && collections != null && collections.contains(StoreLimits.SERVICES);
-        this.collections = collections == null ? null : collections.stream()
+        super(read.owner(), read.fence() == 0 ? Kind.READ : Kind.LOAD);
+        this.read = read;
+        fence = read.fence();
+        isNoted = fence != 0 && read.collections() != null && read.collections().contains(StoreLimits.SERVICES);
+        collections = read.collections() == null ? null : read.collections().stream()
             .filter((it) -> Keyword.isKeyword(it) && !(isNoted && it == StoreLimits.SERVICES))
             .collect(Collectors.toSet());
         this.holderLostAfterMs = holderLostAfterMs;
@@ -57,12 +51,13 @@ final class ReadOperation extends Operation<OwnerState>
     OwnerQuery query(final OwnerHead head)
     {
         return new OwnerQuery(fence == 0 ? List.of() : List.of(fence), Set.of(), collections,
-            readsAllBalances(head) ? null : assets, 0, 0, null);
+            readsAllBalances(head) ? null : read.assets(), 0, 0, null,
+            head.usage().documents() > UNNAMED_DOCUMENTS_MAX ? read.names() : Map.of());
     }
 
     private boolean readsAllBalances(final OwnerHead head)
     {
-        return assets == null || head.usage().balances() <= UNNAMED_BALANCES_MAX;
+        return read.assets() == null || head.usage().balances() <= UNNAMED_BALANCES_MAX;
     }
 
     @Override
@@ -94,25 +89,30 @@ final class ReadOperation extends Operation<OwnerState>
         isHolderLost = holder.isHeld();
         result = stateOf(rows);
         return new OwnerChanges(rows.head.with(new OwnerHead.Holder(fence, true, 0)), null,
-            isNoted ? HeldCollections.noteOf(fence, collections, readOnly) : Map.of(), Map.of(), List.of(), null);
+            isNoted ? HeldCollections.noteOf(fence, collections, read.readOnly()) : Map.of(), Map.of(), List.of(),
+            null);
     }
 
     private OwnerState stateOf(final OwnerRows rows)
     {
+        final Set<Long> partial = rows.documents.size() <= UNNAMED_DOCUMENTS_MAX ? Set.of() : read.names().keySet()
+            .stream().filter((it) -> rows.documents.keySet().stream().filter((key) -> key.collection() == it).count() >
+            UNNAMED_DOCUMENTS_MAX).collect(Collectors.toSet());
         final List<Document> documents = new ArrayList<>();
         rows.documents.forEach((key, row) ->
         {
-            if (collections == null || collections.contains(key.collection()))
+            if (partial.contains(key.collection()) ? read.names().get(key.collection()).contains(key.name()) :
+                collections == null || collections.contains(key.collection()))
             {
                 documents.add(new Document(key.collection(), key.name(), row.version(), row.contents()));
             }
         });
         documents.sort(Document.ORDER);
         final Map<String, Long> balances = new TreeMap<>();
-        (readsAllBalances(rows.head) ? rows.balances.keySet() : assets)
+        (readsAllBalances(rows.head) ? rows.balances.keySet() : read.assets())
             .forEach((asset) -> balances.computeIfAbsent(asset, rows.balances::get));
         return new OwnerState(RefusalCode.NONE, balances, documents, rows.head.entries(), readsAllBalances(rows.head),
-            balancesMax() - rows.head.usage().balances());
+            balancesMax() - rows.head.usage().balances(), partial);
     }
 
     /** True if this load has taken the documents from a holder that never released them. */
@@ -131,8 +131,7 @@ final class ReadOperation extends Operation<OwnerState>
     @Override
     boolean repeats(final Operation<?> earlier, final boolean isLastAndWaiting)
     {
-        return isLastAndWaiting && earlier instanceof ReadOperation other && other.fence == fence &&
-            Objects.equals(other.collections, collections) && Objects.equals(other.assets, assets);
+        return isLastAndWaiting && earlier instanceof ReadOperation other && other.read.equals(read);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.muster.world.store;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -30,35 +31,21 @@ public interface Store extends AutoCloseable
      */
     CompletableFuture<List<Long>> dueOwners(long beforeMs, int ownersMax);
 
-    /**
-     * Reads all balances of an owner and its documents of some collections, from one snapshot. The future never fails.
-     *
-     * @param fence       0 to read only. Otherwise this seat becomes the holder of the documents. That is refused with
-     *                    SEAT_FENCED if a later seat has been the holder, or if this seat has written without being
-     *                    the holder. It is refused with SAVE_PENDING while an earlier holder has neither released the
-     *                    documents nor been given up.
-     * @param collections keywords; null for all. If a seat names {@link io.muster.codecs.world.StoreLimits#SERVICES}
-     *                    too, it holds only the other collections against a {@link #commit}.
-     */
+    /** Reads balances and documents. The future never fails. */
+    CompletableFuture<OwnerState> read(Read read);
+
+    /** Makes a {@link Read} of whole collections and all balances. */
     default CompletableFuture<OwnerState> read(final long owner, final long fence, final Set<Long> collections)
     {
         return read(owner, fence, collections, null);
     }
 
-    /** Reads like the method above, but of an owner with many balances only some. @param assets null for all. */
+    /** Makes a {@link Read} of whole collections. */
     default CompletableFuture<OwnerState> read(
         final long owner, final long fence, final Set<Long> collections, final Set<String> assets)
     {
-        return read(owner, fence, collections, assets, Set.of());
+        return read(new Read(owner, fence, collections, assets, Set.of(), Map.of()));
     }
-
-    /**
-     * Reads like the method above.
-     *
-     * @param readOnly those of the collections that a seat does not hold. The outcome of a change of them is watched.
-     */
-    CompletableFuture<OwnerState> read(
-        long owner, long fence, Set<Long> collections, Set<String> assets, Set<Long> readOnly);
 
     /**
      * Reads entries of an owner's ledger, the newest first. The future fails if the database is away.

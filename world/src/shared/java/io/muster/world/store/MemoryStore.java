@@ -79,7 +79,7 @@ public final class MemoryStore implements Store
     /** Returns all balances and documents of an owner at once, also during an outage. */
     public synchronized OwnerState peek(final long owner)
     {
-        return inspect(new ReadOperation(owner, 0, null, null, Set.of(), 0));
+        return inspect(new ReadOperation(new Read(owner, 0, null, null, Set.of(), Map.of()), 0));
     }
 
     /** Returns the whole ledger of an owner at once, the newest entry first, also during an outage. */
@@ -122,11 +122,9 @@ public final class MemoryStore implements Store
     }
 
     @Override
-    public CompletableFuture<OwnerState> read(
-        final long owner, final long fence, final Set<Long> collections, final Set<String> assets,
-        final Set<Long> readOnly)
+    public CompletableFuture<OwnerState> read(final Read read)
     {
-        return submit(new ReadOperation(owner, fence, collections, assets, readOnly, holderLostAfterMs));
+        return submit(new ReadOperation(read, holderLostAfterMs));
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.world.link.Outbox;
 import io.muster.world.link.SentMessages;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
@@ -17,7 +16,6 @@ import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -34,7 +32,7 @@ class CreationsTest
     private static final String REFUND = "RUN TIMER Refund";
 
     private final MemoryStore store = new MemoryStore(() -> NOW_MS);
-    private final ServiceParts node = node();
+    private final ScriptedNode node = node();
     private final Change task = new Task(Task.Sort.CREATE, KEY, 5, NOW_MS, 0, "cave party",
         "Refund {\"map\":\"ice\",\"level\":3} AQI= {\"note\":\"a key\"}", null, null, 0).put(NOW_MS);
 
@@ -46,10 +44,10 @@ class CreationsTest
     @Test
     void shouldSendTheGameAndItsParameters()
     {
-        node.deliveries.deliverAll(ADA, List.of(task));
+        node.parts.deliveries.deliverAll(ADA, List.of(task));
 
         final CreateForCallerDecoder command = new CreateForCallerDecoder()
-            .wrapAndApplyHeader(SentMessages.of(node.outbox).get(0), 0, new MessageHeaderDecoder());
+            .wrapAndApplyHeader(SentMessages.of(node.parts.outbox).get(0), 0, new MessageHeaderDecoder());
         assertEquals(List.of(KEY, ADA, "cave", BooleanType.TRUE, NOW_MS + 60_000),
             List.of(command.key(), command.accountId(), command.gameType(), command.isForParty(), command.dueMs()));
         final CreateForCallerDecoder.AttributesDecoder attributes = command.attributes();
@@ -61,10 +59,10 @@ class CreationsTest
     @Test
     void shouldKeepTheTaskUntilThePlayerHasItsSeat()
     {
-        node.deliveries.deliverAll(ADA, List.of(task));
+        node.parts.deliveries.deliverAll(ADA, List.of(task));
         reply(node, BooleanType.FALSE, RefusalCode.NONE);
-        node.pauses.poll(TimeUnit.SECONDS.toNanos(1));
-        assertEquals(2, SentMessages.of(node.outbox).size());
+        node.parts.agent.poll(TimeUnit.SECONDS.toNanos(1), 1);
+        assertEquals(2, SentMessages.of(node.parts.outbox).size());
         assertEquals(List.of(CREATION), work());
 
         reply(node, BooleanType.TRUE, RefusalCode.NONE);
@@ -75,9 +73,9 @@ class CreationsTest
     @Test
     void shouldSendTheRecordForAFailureOnceThoughTwoNodesDoTheTask()
     {
-        final ServiceParts other = node();
-        node.deliveries.deliverAll(ADA, List.of(task));
-        other.deliveries.deliverAll(ADA, List.of(task));
+        final ScriptedNode other = node();
+        node.parts.deliveries.deliverAll(ADA, List.of(task));
+        other.parts.deliveries.deliverAll(ADA, List.of(task));
 
         reply(node, BooleanType.TRUE, RefusalCode.SEAT_DECLINED);
         reply(other, BooleanType.TRUE, RefusalCode.SEAT_DECLINED);
@@ -89,29 +87,30 @@ class CreationsTest
     @Test
     void shouldLeaveTheTaskToALaterAttemptWhileTheMasterIsSilent()
     {
-        final CompletableFuture<Void> attempt = node.deliveries.deliverAll(ADA, List.of(task));
+        final CompletableFuture<Void> attempt = node.parts.deliveries.deliverAll(ADA, List.of(task));
 
         for (int second = 1; second <= 10; second++)
         {
-            node.pauses.poll(TimeUnit.SECONDS.toNanos(second));
+            node.parts.agent.poll(TimeUnit.SECONDS.toNanos(second), 1);
         }
 
         assertTrue(attempt.isCompletedExceptionally());
         assertEquals(List.of(CREATION), work());
     }
 
-    private ServiceParts node()
+    private ScriptedNode node()
     {
-        return new ServiceParts(store, new Outbox(() -> {}), null, null, null, null,
-            new ServiceEnvironment(1, () -> NOW_MS, new Random(1)));
+        return new ScriptedNode(store, () -> NOW_MS, 1);
     }
 
-    private static void reply(final ServiceParts to, final BooleanType isDone, final RefusalCode code)
+    private static void reply(final ScriptedNode to, final BooleanType isDone, final RefusalCode code)
     {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         new CreatedForCallerEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .key(KEY).instanceId(0).isDone(isDone).code(code);
-        to.creations.on(new CreatedForCallerDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()));
+        to.parts.creations.on(
+            new CreatedForCallerDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()));
+        to.settle();
     }
 
     private List<String> work()

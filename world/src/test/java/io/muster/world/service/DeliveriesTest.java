@@ -1,7 +1,6 @@
 package io.muster.world.service;
 
 import io.muster.codecs.world.StoreLimits;
-import io.muster.world.link.Outbox;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
@@ -12,9 +11,9 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -30,6 +29,7 @@ class DeliveriesTest
 
     private final Queue<Runnable> database = new ArrayDeque<>();
     private final MemoryStore store = new MemoryStore(() -> NOW_MS, database::add, 60_000);
+    private final List<ScriptedNode> nodes = new ArrayList<>();
     private final Deliveries first = node();
     private final Deliveries second = node();
     private final List<Change> earlier = commit(1, 2, 3);
@@ -74,8 +74,8 @@ class DeliveriesTest
 
     private Deliveries node()
     {
-        return new ServiceParts(store, new Outbox(() -> {}), null, null, null, null,
-            new ServiceEnvironment(1, () -> NOW_MS, new Random(1))).deliveries;
+        nodes.add(new ScriptedNode(store, () -> NOW_MS, 1));
+        return nodes.getLast().parts.deliveries;
     }
 
     private List<Change> commit(final Integer... numbers)
@@ -105,6 +105,7 @@ class DeliveriesTest
         while (!database.isEmpty())
         {
             database.remove().run();
+            nodes.forEach(ScriptedNode::settle);
         }
 
         return future.join();

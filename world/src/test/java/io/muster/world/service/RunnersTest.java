@@ -6,6 +6,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ServicesOfferedDecoder;
 import io.muster.codecs.ServicesOfferedEncoder;
 import io.muster.codecs.Trigger;
+import io.muster.world.link.AgentTasks;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.WorldBackend;
 import org.agrona.ExpandableArrayBuffer;
@@ -31,8 +32,8 @@ class RunnersTest
 
     private final Outbox outbox = new Outbox(() -> {});
     private final Catalog catalog = new Catalog(null, outbox);
-    private final Pauses pauses = new Pauses();
-    private final Runners runners = new Runners(catalog, outbox, pauses, 1);
+    private final AgentTasks agent = new AgentTasks(() -> {});
+    private final Runners runners = new Runners(catalog, outbox, agent, 1);
 
     @BeforeEach
     void offer()
@@ -64,7 +65,7 @@ class RunnersTest
     @Test
     void shouldChooseTheSameGameNodeForAnAccountOnAllWorldNodes()
     {
-        final Runners other = new Runners(catalog, outbox, pauses, 2);
+        final Runners other = new Runners(catalog, outbox, agent, 2);
         LongStream.range(1, 30).forEach((account) -> run(runners, account));
         final List<Integer> first = receivers();
         LongStream.range(1, 30).forEach((account) -> run(other, account));
@@ -114,8 +115,8 @@ class RunnersTest
     {
         for (int second = 1; second <= 7; second++)
         {
-            pauses.poll(TimeUnit.SECONDS.toNanos(second));
-            runners.poll(pauses.nowNs(), false);
+            agent.poll(TimeUnit.SECONDS.toNanos(second), 1);
+            runners.poll(agent.nowNs(), false);
             eachSecond.run();
         }
     }

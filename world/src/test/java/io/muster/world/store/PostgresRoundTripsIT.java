@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -83,7 +84,7 @@ class PostgresRoundTripsIT
     @Test
     void shouldReadAndCommitAPurchaseInFewRoundTrips()
     {
-        final ReadOperation read = new ReadOperation(1, 0, Set.of(HISTORY), null, Set.of(), 1);
+        final ReadOperation read = new ReadOperation(new Read(1, 0, Set.of(HISTORY), null, Set.of(), Map.of()), 1);
 
         assertEquals(5, roundTripsOf(PostgresRoundTripsIT::purchase));
         assertEquals(2, roundTripsOf((run) -> read));

@@ -86,7 +86,8 @@ abstract class StoreContract
     @Test
     void shouldReadNothingOfANewOwner()
     {
-        assertEquals(new OwnerState(RefusalCode.NONE, Map.of(), List.of(), 0, true, read().freeBalances()), read());
+        assertEquals(new OwnerState(RefusalCode.NONE, Map.of(), List.of(), 0, true, read().freeBalances(), Set.of()),
+            read());
         assertEquals(List.of(), ledger());
     }
 
@@ -448,7 +449,7 @@ abstract class StoreContract
 
         assertEquals(RefusalCode.OWNER_FULL, write(Change.add("more", 1, "")).code());
         assertEquals(most, read().balances().size());
-        assertEquals(new OwnerState(RefusalCode.NONE, Map.of("a7", 1L), List.of(), most, false, 0),
+        assertEquals(new OwnerState(RefusalCode.NONE, Map.of("a7", 1L), List.of(), most, false, 0, Set.of()),
             otherNode.read(owner, 0, Set.of(), Set.of("a7", "more")).join());
         assertEquals(IntStream.range(0, 200).mapToObj((i) -> "a" + (4_999 - i)).toList(),
             store.ledger(owner, 5_001, 200).join().stream().map(LedgerEntry::asset).toList());
@@ -710,7 +711,8 @@ abstract class StoreContract
         final Change saveHero = Change.put(hero, "a", ANY_VERSION, new byte[1]);
         write(put("a", ABSENT, "stick"));
         assertEquals(List.of("a@1=stick"),
-            textsOf(store.read(owner, 1, Set.of(SAVES, hero, StoreLimits.SERVICES), null, Set.of(SAVES)).join()));
+            textsOf(store.read(
+            new Read(owner, 1, Set.of(SAVES, hero, StoreLimits.SERVICES), null, Set.of(SAVES), Map.of())).join()));
 
         assertTrue(otherNode.commit(Commit.of(owner, put("a", 1, "sword"))).join().isWatched());
         assertTrue(write(Change.delete(SAVES, "a", 2)).isWatched());
@@ -727,7 +729,7 @@ abstract class StoreContract
     {
         final Change pay = Change.add("coins", 1, "");
         final LongFunction<Change> require = (it) -> new Change(ChangeKind.CHECK, SAVES, "a", it, 0, new byte[0]);
-        store.read(owner, 1, Set.of(SAVES, StoreLimits.SERVICES), null, Set.of(SAVES)).join();
+        store.read(new Read(owner, 1, Set.of(SAVES, StoreLimits.SERVICES), null, Set.of(SAVES), Map.of())).join();
         assertEquals(WriteResult.STORED, writeAsSeat(1, false, require.apply(ABSENT), pay).result());
         store.commit(Commit.of(owner, put("a", ABSENT, "sword"))).join();
 

@@ -15,6 +15,7 @@ import io.muster.world.store.ListRange;
 import io.muster.world.store.MemoryStore;
 import io.muster.world.store.NewEntry;
 import io.muster.world.store.OwnerState;
+import io.muster.world.store.Read;
 import io.muster.world.store.Retention;
 import io.muster.world.store.Store;
 import io.muster.world.store.Write;
@@ -22,7 +23,6 @@ import io.muster.world.store.WriteOutcome;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -110,16 +110,14 @@ final class SimulatedStore implements Store
     }
 
     @Override
-    public CompletableFuture<OwnerState> read(
-        final long owner, final long fence, final Set<Long> collections, final Set<String> assets,
-        final Set<Long> readOnly)
+    public CompletableFuture<OwnerState> read(final Read read)
     {
         return call(OwnerState.refused(RefusalCode.STORE_AWAY), () ->
         {
-            final OwnerState state = rows.read(owner, fence, collections, assets, readOnly).join();
-            if (fence != 0)
+            final OwnerState state = rows.read(read).join();
+            if (read.fence() != 0)
             {
-                noStaleSave.onLoad(owner, fence, state.code(), world.nowMs());
+                noStaleSave.onLoad(read.owner(), read.fence(), state.code(), world.nowMs());
             }
             documentsRead += state.documents().size();
             return state;

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -50,6 +51,7 @@ class OutsideWorkTest implements Hosts, Seller
         new Sellers(Map.of(StoreName.APPLE, this), (name) -> Runnable::run, () -> 0, (warning) -> {})),
         Office.class, Granting.class);
     private final long ada = served.ada;
+    private CompletableFuture<HostResponse> unanswered;
     private boolean isStoreAway;
 
     record Gift()
@@ -179,6 +181,19 @@ class OutsideWorkTest implements Hosts, Seller
     }
 
     @Test
+    void shouldQueueARequestAgainAtOnceIfItHasWaitedTooLongForItsHost()
+    {
+        served.call("office.tell", 1);
+        served.world.run(26_000);
+        responses.add(new HostResponse(200, "{\"number\": 1}", ""));
+
+        unanswered.completeExceptionally(new RejectedExecutionException());
+
+        served.world.run(500);
+        assertEquals(5, served.balance(ada, "status-200"));
+    }
+
+    @Test
     void shouldKeepARequestToAHostThatIsNotListed()
     {
         assertEquals("null", served.call("office.tell", 2));
@@ -269,7 +284,8 @@ class OutsideWorkTest implements Hosts, Seller
     {
         assertEquals(new HostRequest("POST", "/wins", "application/json", "{\"number\":3}"), request);
         keys.add(key);
-        return responses.isEmpty() ? new CompletableFuture<>() : CompletableFuture.completedFuture(responses.remove());
+        unanswered = new CompletableFuture<>();
+        return responses.isEmpty() ? unanswered : CompletableFuture.completedFuture(responses.remove());
     }
 
     /** The proof 0 is forged, and the proof 2 is of Bob. */
