@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import io.muster.node.disk.FileIdentity;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.time.RunClock;
 import io.muster.world.sql.DatabaseException.Failure;
@@ -291,12 +292,6 @@ public final class SqlDatabase implements AutoCloseable
         {
             sql.queue(isWrite ? writeBeginning : readBeginning);
             final T result = work.run(sql);
-            if (!isWrite && !isSqlite)
-            {
-                // The commit of a write travels alone, since only its failure leaves the outcome unknown.
-                sql.queue("COMMIT");
-            }
-            sql.flush();
             requireSameFile();
             commit(connection, sql, isWrite);
             isCommitted = true;
@@ -323,22 +318,27 @@ public final class SqlDatabase implements AutoCloseable
         });
     }
 
-    private void commit(final Connection connection, final Sql sql, final boolean isWrite)
+    /** On PostgreSQL the commit travels with the queued statements, and does not run if one of them fails. */
+    private void commit(final Connection connection, final Sql sql, final boolean isWrite) throws SQLException
     {
         try
         {
-            if (isSqlite)
+            sql.queue("COMMIT");
+            sql.flush();
+            if (!isSqlite)
             {
-                sql.execute("COMMIT");
-            }
-            else
-            {
+                // Sends nothing, but the pool then knows that the transaction has ended.
                 connection.commit();
             }
         }
         catch (final SQLException ex)
         {
-            throw SqlErrors.of(url, ex, isWrite);
+            final DatabaseException error = SqlErrors.of(url, ex, isWrite);
+            if (error.failure() == Failure.UNKNOWN)
+            {
+                throw error;
+            }
+            throw ex;
         }
     }
 

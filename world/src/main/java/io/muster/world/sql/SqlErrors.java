@@ -28,7 +28,9 @@ final class SqlErrors
     {
         final SQLException cause = causeOf(error);
         final Failure failure = cause instanceof SQLiteException sqlite ? ofSqlite(sqlite) : ofPostgres(cause);
-        return new DatabaseException(isCommit && failure == Failure.AWAY ? Failure.UNKNOWN : failure,
+        // 25P03: the server had ended the idle transaction before the commit arrived.
+        final boolean isInDoubt = isCommit && failure == Failure.AWAY && !"25P03".equals(cause.getSQLState());
+        return new DatabaseException(isInDoubt ? Failure.UNKNOWN : failure,
             url + ": " + String.valueOf(cause.getMessage()).lines().findFirst().orElse("") +
             (cause.getCause() instanceof SSLHandshakeException ? UNTRUSTED_HINT :
             String.valueOf(cause.getMessage()).contains("does not support SSL") ? PLAIN_HINT : ""), cause);

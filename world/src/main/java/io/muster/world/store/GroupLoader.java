@@ -8,6 +8,7 @@ import io.muster.world.sql.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import java.util.Map;
 /** Loads the rows for a group of operations from an SQL database, with one query for each table. */
 final class GroupLoader
 {
+    private static final String HEADS = "SELECT owner, version, entries, documents, bytes, balances, fence, is_held, " +
+        "waiting_since_ms, is_erased FROM store_owners WHERE owner = ?";
     private static final String DOCUMENTS =
         "SELECT owner, collection, name, version, contents FROM store_documents WHERE owner = ?";
     private static final String BALANCES = "SELECT owner, asset, amount FROM store_balances WHERE owner = ?";
@@ -43,20 +46,20 @@ final class GroupLoader
      */
     Map<Long, OwnerRows> load(final List<Operation<?>> group, final boolean isWrite) throws SQLException
     {
+        group.forEach((it) -> owners.put(it.owner, new OwnerRows()));
         // Two nodes lock owners in the same order, so they do not deadlock.
-        final List<Long> ids = group.stream().map((operation) -> operation.owner).sorted().toList();
-        loadHeads(ids, isWrite);
-        final List<Long> missing = ids.stream().filter((owner) -> !owners.containsKey(owner)).toList();
-        if (isWrite && !sql.isSqlite())
+        sql.queueForEachKey(HEADS + (isWrite ? sql.forUpdate() : ""),
+            group.stream().map((it) -> it.owner).sorted().map((it) -> new Object[]{ it }).toList(), this::onHead);
+
+        // A write on PostgreSQL does not wait for its heads, which saves a round trip while it holds their locks.
+        final boolean hasHeads = sql.isSqlite() || !isWrite;
+        if (hasHeads)
         {
-            // Only an existing row can be locked, and another node may create the row at the same time.
-            sql.batch("INSERT INTO store_owners (owner, slot) VALUES (?, ?) ON CONFLICT DO NOTHING",
-                missing.stream().map((owner) -> new Object[]{ owner, SlotTable.slotOf(owner) }).toList());
-            loadHeads(missing, true);
+            sql.flush();
         }
         for (final Operation<?> operation : group)
         {
-            if (owners.putIfAbsent(operation.owner, new OwnerRows()) != null)
+            if (!hasHeads || exists(operation))
             {
                 addKeys(operation.owner, operation.query(owners.get(operation.owner).head), operation.nowMs);
             }
@@ -70,20 +73,30 @@ final class GroupLoader
         return owners;
     }
 
-    private void loadHeads(final List<Long> ids, final boolean isWrite) throws SQLException
+    /** Only an existing row can be locked, and another node may create the row at the same time. */
+    void lockNewOwners(final List<Operation<?>> loaded) throws SQLException
     {
-        sql.forEachKey("SELECT owner, version, entries, documents, bytes, balances, fence, is_held, " +
-            "waiting_since_ms, is_erased FROM store_owners WHERE owner = ?" + (isWrite ? sql.forUpdate() : ""),
-            ids.stream().map((owner) -> new Object[]{ owner }).toList(), this::onHead);
+        final List<Operation<?>> missing = loaded.stream().filter((it) -> !sql.isSqlite() && !exists(it))
+            .sorted(Comparator.comparingLong((it) -> it.owner)).toList();
+        if (!missing.isEmpty())
+        {
+            sql.queueBatch("INSERT INTO store_owners (owner, slot) VALUES (?, ?) ON CONFLICT DO NOTHING",
+                missing.stream().map((it) -> new Object[]{ it.owner, SlotTable.slotOf(it.owner) }).toList());
+            owners.putAll(new GroupLoader(sql).load(missing, true));
+            sql.flush();
+        }
+    }
+
+    private boolean exists(final Operation<?> operation)
+    {
+        return owners.get(operation.owner).head != OwnerHead.NEW;
     }
 
     private void onHead(final ResultSet row) throws SQLException
     {
-        final OwnerRows rows = new OwnerRows();
-        rows.head = new OwnerHead(row.getLong(2), row.getLong(3),
+        ownerOf(row).head = new OwnerHead(row.getLong(2), row.getLong(3),
             new OwnerHead.Usage(row.getInt(4), row.getInt(5), row.getInt(6)),
             new OwnerHead.Holder(row.getLong(7), row.getBoolean(8), row.getLong(9)), row.getBoolean(10));
-        owners.put(row.getLong(1), rows);
     }
 
     private void addKeys(final long owner, final OwnerQuery query, final long nowMs)

@@ -135,10 +135,11 @@ final class SqlBackend implements Backend
     {
         final Map<Integer, Integer> shards = new HashMap<>();
         queueSlots(sql, group, isSqlite ? "" : " FOR SHARE", shards);
+        final GroupLoader loader = new GroupLoader(sql);
+        final Map<Long, OwnerRows> rows = loader.load(group, true);
         sql.flush();
         final List<Operation<?>> here = keepThoseAtHome(group, shards);
-        final Map<Long, OwnerRows> rows = new GroupLoader(sql).load(here, true);
-        sql.flush();
+        loader.lockNewOwners(here);
         final GroupSaver saver = new GroupSaver();
         final List<Object[]> eventRows = new ArrayList<>();
         for (final Operation<?> operation : here)

@@ -86,7 +86,7 @@ class PostgresRoundTripsIT
     {
         final ReadOperation read = new ReadOperation(new Read(1, 0, Set.of(HISTORY), null, Set.of(), Map.of()), 1);
 
-        assertEquals(5, roundTripsOf(PostgresRoundTripsIT::purchase));
+        assertEquals(2, roundTripsOf(PostgresRoundTripsIT::purchase));
         assertEquals(2, roundTripsOf((run) -> read));
 
         assertEquals(RefusalCode.NONE, read.result.code());
