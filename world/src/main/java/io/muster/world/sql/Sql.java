@@ -186,12 +186,10 @@ public final class Sql
         }
         if (isSqlite)
         {
-            try (PreparedStatement statement = connection.prepareStatement(text))
+            final PreparedStatement statement = kept(text);
+            for (final Object[] key : keys)
             {
-                for (final Object[] key : keys)
-                {
-                    consume(bind(statement, key), consumer);
-                }
+                consume(bind(statement, key), consumer);
             }
             return;
         }
@@ -223,9 +221,18 @@ public final class Sql
     /** Like {@link #batch}, but the statement may run and fail as late as the next {@link #flush}. No value is null. */
     public void queueBatch(final String text, final List<Object[]> rows) throws SQLException
     {
-        if (isSqlite || rows.isEmpty())
+        if (rows.isEmpty())
         {
-            batch(text, rows);
+            return;
+        }
+        if (isSqlite)
+        {
+            final PreparedStatement statement = kept(text);
+            for (final Object[] row : rows)
+            {
+                bind(statement, row).addBatch();
+            }
+            statement.executeBatch();
             return;
         }
         final int columns = rows.get(0).length;
@@ -250,7 +257,7 @@ public final class Sql
     {
         if (isSqlite)
         {
-            execute(text);
+            kept(text).execute();
         }
         else
         {
@@ -330,6 +337,13 @@ public final class Sql
                 hasRows = statement.getMoreResults();
             }
         }
+    }
+
+    private PreparedStatement kept(final String text) throws SQLException
+    {
+        final PreparedStatement statement = connection.unwrap(SqliteConnection.class).kept(text);
+        statement.clearBatch();
+        return statement;
     }
 
     private PreparedStatement prepare(final String text) throws SQLException

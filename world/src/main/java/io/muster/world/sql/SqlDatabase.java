@@ -8,6 +8,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.time.RunClock;
 import io.muster.world.sql.DatabaseException.Failure;
+import org.agrona.CloseHelper;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -42,6 +43,8 @@ public final class SqlDatabase implements AutoCloseable
     /** Threads of this process queue here, because SQLite lets a writer wait for the file by polling. */
     private final Lock sqliteWriter = new ReentrantLock(true);
 
+    /** Guarded by that lock. */
+    private Connection writer;
     private HikariDataSource pool;
     private boolean isClosed;
     /** The file of SQLite since the first migration. */
@@ -237,9 +240,9 @@ public final class SqlDatabase implements AutoCloseable
         for (int attempt = 1; true; attempt++)
         {
             final long pausedNs = RunClock.INSTANCE.pausedNs();
-            try (Connection connection = pool().getConnection())
+            try
             {
-                return transact(connection, isWrite, work);
+                return isWrite && isSqlite ? transactAsWriter(work) : transactInPool(isWrite, work);
             }
             catch (final SQLException ex)
             {
@@ -257,6 +260,22 @@ public final class SqlDatabase implements AutoCloseable
                 throw dropConnectionsAfter(ex);
             }
         }
+    }
+
+    private <T> T transactInPool(final boolean isWrite, final Work<T> work) throws SQLException
+    {
+        try (Connection connection = pool().getConnection())
+        {
+            return transact(connection, isWrite, work);
+        }
+    }
+
+    /** A connection to SQLite loses its cache of pages whenever another one writes. So all writes use the same. */
+    private <T> T transactAsWriter(final Work<T> work) throws SQLException
+    {
+        final HikariDataSource open = pool();
+        writer = writer == null || writer.isClosed() ? open.getConnection() : writer;
+        return transact(writer, true, work);
     }
 
     /**
@@ -372,7 +391,7 @@ public final class SqlDatabase implements AutoCloseable
             final HikariConfig config = new HikariConfig();
             config.setDataSource(dataSource());
             config.setAutoCommit(isSqlite);
-            config.setMaximumPoolSize(connectionsMax);
+            config.setMaximumPoolSize(connectionsMax + (isSqlite ? 1 : 0));
             config.setMinimumIdle(0);
             config.setConnectionTimeout(CONNECTION_WAIT_MS);
             config.setValidationTimeout(VALIDATION_MS);
@@ -391,6 +410,12 @@ public final class SqlDatabase implements AutoCloseable
     public synchronized void close()
     {
         isClosed = true;
+        if (sqliteWriter.tryLock())
+        {
+            CloseHelper.quietClose(writer);
+            writer = null;
+            sqliteWriter.unlock();
+        }
         if (pool != null)
         {
             pool.close();

@@ -98,18 +98,16 @@ final class SqliteFile
         config.enforceForeignKeys(true);
         // Otherwise the file keeps what a deleted account has written.
         config.setPragma(SQLiteConfig.Pragma.SECURE_DELETE, "true");
-        final SQLiteDataSource source = new SQLiteDataSource(config)
+        return new SQLiteDataSource(config)
         {
             @Override
             public SQLiteConnection getConnection(final String user, final String password) throws SQLException
             {
-                final SQLiteConnection connection = super.getConnection(user, password);
+                final SQLiteConnection connection = new SqliteConnection(file.toAbsolutePath(), config);
                 BusyHandler.setHandler(connection, new FrequentPolling());
                 return connection;
             }
         };
-        source.setUrl("jdbc:sqlite:" + file.toAbsolutePath().toUri());
-        return source;
     }
 
     /** Switches to the write-ahead log. SQLite does not wait if another process does so at the same time. */

@@ -252,7 +252,9 @@ public final class DatabaseStore implements Store
     @Override
     public CompletableFuture<Void> erase(final long owner)
     {
-        return router.submit(new EraseOperation(owner));
+        final EraseOperation erasure = new EraseOperation(owner);
+        return router.submit(erasure)
+            .thenCompose((ignored) -> erasure.hasMoreRows ? erase(owner) : CompletableFuture.completedFuture(null));
     }
 
     /** Appends events to the queues of the first shard. Blocks. @throws DatabaseException if that shard is away. */

@@ -13,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import static io.muster.world.store.StoreSchema.IN_COLLECTION;
+
 /** Loads the rows for a group of operations from an SQL database, with one query for each table. */
 final class GroupLoader
 {
@@ -144,12 +146,12 @@ final class GroupLoader
     private void queueDocuments() throws SQLException
     {
         sql.queueForEachKey("SELECT owner, collection, name, version, length(contents) FROM store_documents " +
-            "WHERE owner = ? AND collection = ? AND name = ?", documents,
+            "WHERE owner = ?" + IN_COLLECTION + " AND name = ?", documents,
             (row) -> ownerOf(row).documents.put(keyOf(row), new DocumentRow(row.getLong(4), row.getInt(5), null)));
-        sql.queueForEachKey(DOCUMENTS + " AND collection = ?", collections, this::onDocument);
-        sql.queueForEachKey(DOCUMENTS + " AND collection = ? LIMIT " + (ReadOperation.UNNAMED_DOCUMENTS_MAX + 1),
+        sql.queueForEachKey(DOCUMENTS + IN_COLLECTION, collections, this::onDocument);
+        sql.queueForEachKey(DOCUMENTS + IN_COLLECTION + " LIMIT " + (ReadOperation.UNNAMED_DOCUMENTS_MAX + 1),
             samples, this::onDocument);
-        sql.queueForEachKey(DOCUMENTS + " AND collection = ? AND name = ?", named, this::onDocument);
+        sql.queueForEachKey(DOCUMENTS + IN_COLLECTION + " AND name = ?", named, this::onDocument);
         sql.queueForEachKey(DOCUMENTS, allDocuments, this::onDocument);
     }
 

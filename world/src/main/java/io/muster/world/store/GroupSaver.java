@@ -13,6 +13,9 @@ import java.util.Map;
 /** Collects the changes of a group of operations, and queues them as one batch for each kind of statement. */
 final class GroupSaver
 {
+    /** The rows of a table that one transaction of an erasure deletes. */
+    static final int ERASED_ROWS_MAX = 1_024;
+
     private static final String HEAD = "INSERT INTO store_owners VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) " +
         onConflict("owner", "version entries documents bytes balances fence is_held waiting_since_ms is_erased");
     private static final String MARK = "INSERT INTO store_marks VALUES (?, ?, ?, ?, ?, ?, ?) " +
@@ -23,7 +26,7 @@ final class GroupSaver
     private static final String DOCUMENT = "INSERT INTO store_documents VALUES (?, ?, ?, ?, ?) " +
         onConflict("owner, collection, name", "version contents");
     private static final String NO_DOCUMENT =
-        "DELETE FROM store_documents WHERE owner = ? AND collection = ? AND name = ?";
+        "DELETE FROM store_documents WHERE owner = ?" + StoreSchema.IN_COLLECTION + " AND name = ?";
     private static final String BALANCE = "INSERT INTO store_balances VALUES (?, ?, ?) " +
         onConflict("owner, asset", "amount");
     private static final String NO_BALANCE = "DELETE FROM store_balances WHERE owner = ? AND asset = ?";
@@ -50,10 +53,6 @@ final class GroupSaver
         add(HEAD, owner, SlotTable.slotOf(owner), head.version(), head.entries(), head.usage().documents(),
             head.usage().bytes(), head.usage().balances(), head.holder().fence(), head.holder().isHeld(),
             head.holder().waitingSinceMs(), head.isErased());
-        if (head.isErased())
-        {
-            StoreSchema.OWNED_TABLES.forEach((table) -> add("DELETE FROM " + table + " WHERE owner = ?", owner));
-        }
         if (changes.mark() != null)
         {
             addMark(owner, changes.mark());
@@ -118,6 +117,19 @@ final class GroupSaver
     private void add(final String statement, final Object... values)
     {
         batches.computeIfAbsent(statement, (same) -> new ArrayList<>()).add(values);
+    }
+
+    /** Deletes some rows of an erased owner. @return true if more may be left. */
+    static boolean deleteRowsOf(final Sql sql, final long owner) throws SQLException
+    {
+        boolean hasMore = false;
+        for (final String table : StoreSchema.OWNED_TABLES)
+        {
+            final String key = StoreSchema.KEYS.get(table);
+            hasMore |= ERASED_ROWS_MAX == sql.update("DELETE FROM " + table + " WHERE (" + key + ") IN (SELECT " + key +
+                " FROM " + table + " WHERE owner = ? ORDER BY " + key + " LIMIT " + ERASED_ROWS_MAX + ")", owner);
+        }
+        return hasMore;
     }
 
     void save(final Sql sql) throws SQLException

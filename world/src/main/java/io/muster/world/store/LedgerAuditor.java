@@ -82,7 +82,9 @@ final class LedgerAuditor
         slots.removeIf(audited::get);
         if (!slots.isEmpty())
         {
-            compare(sql, " WHERE " + StoreSchema.ownersIn(slots));
+            // An erased owner loses its rows a few at a time.
+            compare(sql, " WHERE owner IN (SELECT owner FROM store_owners WHERE NOT is_erased AND " +
+                StoreSchema.slotIn(slots) + ")");
             slots.forEach(audited::set);
         }
         return null;
@@ -100,7 +102,7 @@ final class LedgerAuditor
         });
         sql.stream("SELECT owner, asset, amount FROM store_balances" + where,
             (row) -> add(holdings, new Holding(row.getLong(1), row.getString(2)), 0, row.getLong(3)));
-        sql.stream("SELECT owner, entries FROM store_owners" + where + " AND NOT is_erased",
+        sql.stream("SELECT owner, entries FROM store_owners" + where,
             (row) -> checkEntries(row.getLong(1), counts.getOrDefault(row.getLong(1), 0L), row.getLong(2)));
         checkHoldings(holdings);
     }

@@ -26,7 +26,7 @@ final class LedgerOperation extends Operation<List<LedgerEntry>>
     @Override
     OwnerChanges apply(final OwnerRows rows)
     {
-        result = rows.ledger.stream().filter((entry) -> entry.entry() < beforeEntry)
+        result = rows.ledger.stream().filter((entry) -> entry.entry() < beforeEntry && !rows.head.isErased())
             .sorted(Comparator.comparingLong(LedgerEntry::entry).reversed()).limit(entriesMax).toList();
         return null;
     }

@@ -145,6 +145,10 @@ final class SqlBackend implements Backend
         for (final Operation<?> operation : here)
         {
             final OwnerChanges changes = operation.apply(rows.get(operation.owner));
+            if (operation instanceof EraseOperation erasure)
+            {
+                erasure.hasMoreRows = GroupSaver.deleteRowsOf(sql, erasure.owner);
+            }
             if (changes != null)
             {
                 saver.add(operation.owner, rows.get(operation.owner), changes);

@@ -7,6 +7,7 @@ import io.muster.world.sql.Sql;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The tables of a shard. {@code docs/reference/store.md} describes their columns. */
@@ -18,9 +19,20 @@ final class StoreSchema
 
     static final Schema SCHEMA = new Schema(
         "store", List.of(StoreSchema::createTables, StoreSchema::createLists, SqlEventQueue::createTable, DUE));
+    /**
+     * The condition for a collection. If a bare parameter could decide whether {@link #DUE} applies, SQLite would
+     * prepare the statement again for each value.
+     */
+    static final String IN_COLLECTION = " AND collection = CAST(? AS text)";
+
     /** The tables with rows of an owner, beside {@code store_owners}. */
     static final List<String> OWNED_TABLES = List.of(
         "store_documents", "store_balances", "store_ledger", "store_marks", "store_lists", "store_list_entries");
+    /** The primary keys of those tables. */
+    static final Map<String, String> KEYS = Map.of(
+        "store_documents", "owner, collection, name", "store_balances", "owner, asset", "store_ledger", "owner, entry",
+        "store_marks", "owner, writer", "store_lists", "owner, list", "store_list_entries", "owner, list, number");
+
     /** The number of a database that belongs to no store yet. */
     static final int UNCLAIMED = -1;
 

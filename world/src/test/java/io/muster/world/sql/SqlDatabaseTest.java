@@ -81,12 +81,12 @@ class SqlDatabaseTest
     {
         final SqlDatabase.Work<Integer> large = (sql) ->
             sql.update("INSERT INTO things VALUES (?, ?)", 2, new byte[1 << 20]);
-        database.read((sql) -> sql.first("PRAGMA max_page_count = 20", (row) -> 0));
+        database.write((sql) -> sql.first("PRAGMA max_page_count = 20", (row) -> 0));
 
         assertEquals(DatabaseException.Failure.AWAY,
             assertThrows(DatabaseException.class, () -> database.write(large)).failure());
 
-        database.read((sql) -> sql.first("PRAGMA max_page_count = 2000", (row) -> 0));
+        database.write((sql) -> sql.first("PRAGMA max_page_count = 2000", (row) -> 0));
         assertEquals(1, database.write(large));
     }
 

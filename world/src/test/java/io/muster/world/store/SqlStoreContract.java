@@ -168,6 +168,15 @@ abstract class SqlStoreContract extends StoreContract
     {
         write(put("a", 0, "one"), Change.add("coins", 5, ""));
         append(store, 1);
+        store.commit(Commit.of(owner, kinds(0, 3 * GroupSaver.ERASED_ROWS_MAX))).join();
+
+        // One transaction, as before a crash.
+        backendOf((DatabaseStore)store, 0).run(List.of(new EraseOperation(owner)), true);
+        assertEquals(2 * GroupSaver.ERASED_ROWS_MAX + 1,
+            valueOf(sqlOf((DatabaseStore)store), "SELECT count(*) FROM store_ledger WHERE owner = " + owner));
+        assertEquals(List.of(), store.ledger(owner, Long.MAX_VALUE, 9).join());
+        assertEquals(List.of(), ((DatabaseStore)store).audit().examples().stream()
+            .filter((it) -> it.startsWith("owner " + owner + " ")).toList());
 
         store.erase(owner).join();
 

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -436,6 +437,36 @@ abstract class StoreContract
     private RefusalCode codeForPlayer(final Change... changes)
     {
         return store.write(writeOf(Writers.ofPlayer(1), ++number, changes)).join().code();
+    }
+
+    @Test
+    void shouldReadOnlyTheNamedDocumentsOfALargeCollection()
+    {
+        final long hero = Keyword.of("hero");
+        final Read named = new Read(owner, 0, Set.of(SAVES, hero), null, Set.of(),
+            Map.of(SAVES, Set.of("d9", "absent"), hero, Set.of()));
+        store.commit(Commit.of(owner, IntStream.range(0, ReadOperation.UNNAMED_DOCUMENTS_MAX)
+            .mapToObj((i) -> put("d" + i, 0, "" + i)).toList())).join();
+        store.commit(Commit.of(owner, Change.put(hero, "main", 0, new byte[0]))).join();
+        assertEquals(ReadOperation.UNNAMED_DOCUMENTS_MAX + 1, otherNode.read(named).join().documents().size());
+
+        store.commit(Commit.of(owner, put("a", 0, ""), put("b", 0, ""))).join();
+
+        final OwnerState state = otherNode.read(named).join();
+        assertEquals(Set.of(SAVES), state.partial());
+        assertEquals(Set.of("d9", "main"), state.documents().stream().map(Document::name).collect(Collectors.toSet()));
+        assertEquals('9', Document.find(state.documents(), SAVES, "d9").contents()[0]);
+    }
+
+    @Test
+    void shouldNotTakeAnotherDocumentWithTheSameVersionForTheOneThatWasRead()
+    {
+        final long version = store.commit(Commit.of(owner, put("a", 0, "1"))).join().version();
+
+        assertEquals(List.of(RefusalCode.NONE, RefusalCode.VERSION_CONFLICT), Stream.of("1", "2")
+            .map((it) -> new Document(SAVES, "a", version, it.getBytes(StandardCharsets.UTF_8)))
+            .map((it) -> Commit.of(owner).relyingOn(new Commit.Reads(List.of(it), Set.of(SAVES), Map.of(), false)))
+            .map((it) -> otherNode.commit(it).join().code()).toList());
     }
 
     @Test
