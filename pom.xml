@@ -153,8 +153,9 @@
             Flags of `muster serve`. The heap starts small. The direct memory is a limit for the master's tables and
             the players' buffers. No ExitOnOutOfMemoryError: the game node names the instance, and then stops the server.
             The limits of inlining halve the work of the optimizing compiler, which competes with returning players.
+            A heap that shrinks until it is half full would be marked without a break at the usual threshold of 45 %.
         -->
-        <jvm.options.server>-Xms32m -Xmx1g -XX:MaxDirectMemorySize=1g -XX:+UseG1GC -XX:MaxHeapFreeRatio=50 -XX:-UsePerfData -XX:FreqInlineSize=100 -XX:InlineSmallCode=500</jvm.options.server>
+        <jvm.options.server>-Xms32m -Xmx1g -XX:MaxDirectMemorySize=1g -XX:+UseG1GC -XX:MaxHeapFreeRatio=50 -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=70 -XX:-UsePerfData -XX:FreqInlineSize=100 -XX:InlineSmallCode=500</jvm.options.server>
 
         <!--
             Every test has a deadline, in a thread of its own, so that a hang fails one test and not the build. The
