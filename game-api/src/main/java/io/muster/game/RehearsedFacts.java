@@ -78,12 +78,10 @@ final class RehearsedFacts
 
     private Object pageOf(final String collection, final Map<?, ?> search)
     {
-        final List<ListingIndex.Spot> places = indexOf(collection).find(search);
+        final ListingIndex.Found page = indexOf(collection).find(search);
         final Map<String, String> found = new LinkedHashMap<>();
-        places.stream().limit((Long)search.get("size"))
-            .forEach((it) -> found.put(it.key(), textOf(store.idOf(it.key()), collection, Saved.MAIN)));
-        return Map.of(
-            "found", found, "next", found.size() < places.size() ? places.get(found.size() - 1).cursor() : "");
+        page.places().forEach((it) -> found.put(it.key(), textOf(store.idOf(it.key()), collection, Saved.MAIN)));
+        return Map.of("found", found, "next", page.next());
     }
 
     private Object verdictOn(final String seller, final String proof)

@@ -62,6 +62,7 @@ import org.agrona.ErrorHandler;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /** A world node: a media driver, the store, accounts, the agent and a status page. It never captures packets. */
@@ -124,7 +125,8 @@ public final class WorldNode implements Node
         final Accounts accounts = resources.add(
             new Accounts(accountSettings, store, outbox, events, counters, System::currentTimeMillis, WorldNode::warn));
         final WorldFeatures features = new WorldFeatures(outbox, store, accounts.messages(), events,
-            new ServiceEnvironment(node.nodeId, System::currentTimeMillis, new SecureRandom(), outside),
+            new ServiceEnvironment(node.nodeId, System::currentTimeMillis, new SecureRandom(), outside,
+            Executors.newSingleThreadExecutor(Thread.ofVirtual().name("list-index").factory())),
             WorldNode::warn);
         accounts.use(features.services().hooks()).start(onFailure);
         final WorldAgent agent = new WorldAgent(node.nodeId, RunClock.INSTANCE,

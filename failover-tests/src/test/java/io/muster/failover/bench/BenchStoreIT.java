@@ -60,6 +60,7 @@ class BenchStoreIT
         assertEquals(0, bench.exitStatus(), bench::text);
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("calls.json").toFile());
         assertPositive(json.path("calls"), "perSecond", "plainPerSecond", "ratio", "loneMs", "plainLoneMs");
+        assertPositive(json.path("postgresql"), "perSecond", "plainPerSecond", "playersRatio", "loneMs");
         assertPositive(json.path("timers"), "heapBytes", "heapBytesWithout", "idleCores");
         assertEquals(500, json.path("timers").path("count").asInt());
         assertEquals(LocalPostgres.isInstalled(), json.at("/postgresql/ratio").asDouble() > 0, bench::text);

@@ -1,15 +1,19 @@
 package io.muster.game.limit;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The listed fields of the shared owners that have one kind of document, for a world node and a rehearsal. A value is a
@@ -17,9 +21,20 @@ import java.util.stream.Collectors;
  */
 public final class ListingIndex
 {
+    /** The owners that one search passes over. Then its page ends, although it is short. */
+    public static final int SCAN_MAX = 10_000;
+
     private final Map<String, Map<String, Object>> fieldsByKey = new HashMap<>();
     /** By the name of a number. An order is built when the first search needs it. */
     private final Map<String, NavigableSet<Spot>> orders = new HashMap<>();
+
+    /** By the name of a field and its value, the keys. Built when a search first names values of that field. */
+    private final Map<String, Map<Object, Set<String>>> groups = new HashMap<>();
+
+    /** @param next the cursor of the next page, or an empty text. */
+    public record Found(List<Spot> places, String next)
+    {
+    }
 
     /** The position of an owner in an order. */
     public record Spot(long number, String key) implements Comparable<Spot>
@@ -69,6 +84,22 @@ public final class ListingIndex
             placeOf(key, old, name).ifPresent(places::remove);
             placeOf(key, fields, name).ifPresent(places::add);
         });
+        groups.forEach((name, keys) ->
+        {
+            if (old != null)
+            {
+                keys.computeIfPresent(old.get(name), (same, some) -> some.remove(key) && some.isEmpty() ? null : some);
+            }
+            group(keys, key, fields == null ? null : fields.get(name));
+        });
+    }
+
+    private static void group(final Map<Object, Set<String>> keys, final String key, final Object valueOrNull)
+    {
+        if (valueOrNull != null)
+        {
+            keys.computeIfAbsent(valueOrNull, (same) -> new HashSet<>()).add(key);
+        }
     }
 
     /** Returns the fields of all owners by their keys. The map follows the index. */
@@ -84,31 +115,101 @@ public final class ListingIndex
     }
 
     /**
-     * Returns the places of a page, and one more place if there is a further page.
+     * Returns a page. The search walks the order, or sorts the few owners that have the values of a condition.
      *
      * @param search has {@code order}, {@code isDescending}, {@code cursor}, {@code size} and {@code conditions}. A
      *               condition is a field with a list of values, or with the two ends of a range.
      */
-    public List<Spot> find(final Map<?, ?> search)
+    public Found find(final Map<?, ?> search)
     {
-        final NavigableSet<Spot> rising = orders.computeIfAbsent((String)search.get("order"), (name) ->
-            fieldsByKey.entrySet().stream().flatMap((it) -> placeOf(it.getKey(), it.getValue(), name).stream())
-            .collect(Collectors.toCollection(TreeSet::new)));
-        final NavigableSet<Spot> all = (Boolean)search.get("isDescending") ? rising.descendingSet() : rising;
-        final Spot after = Spot.of((String)search.get("cursor"));
-        final List<?> conditions = (List<?>)search.get("conditions");
-        final List<Spot> found = new ArrayList<>();
-        // A stream of a view would count all its elements first.
-        for (final Iterator<Spot> places = (after == null ? all : all.tailSet(after, false)).iterator();
-            places.hasNext() && found.size() <= (Long)search.get("size");)
+        final String order = (String)search.get("order");
+        final List<Set<String>> fewest = ((List<?>)search.get("conditions")).stream().map((it) -> (List<?>)it)
+            .filter((it) -> it.get(1) instanceof List).map((it) -> keysWith((String)it.get(0), (List<?>)it.get(1)))
+            .filter((it) -> sizeOf(it) <= SCAN_MAX).min(Comparator.comparingInt(ListingIndex::sizeOf)).orElse(null);
+        final NavigableSet<Spot> all =
+            orders.computeIfAbsent(order, (same) -> orderOf(order, fieldsByKey.keySet().stream()));
+        final Found walked = walk(all, search, fewest == null ? SCAN_MAX : sizeOf(fewest) + 1);
+        return fewest == null || walked.next.isEmpty() || walked.places.size() == (Long)search.get("size") ? walked :
+            walk(orderOf(order, fewest.stream().flatMap(Set::stream)), search, SCAN_MAX + 1);
+    }
+
+    private NavigableSet<Spot> orderOf(final String name, final Stream<String> keys)
+    {
+        return keys.flatMap((it) -> placeOf(it, fieldsByKey.get(it), name).stream())
+            .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private List<Set<String>> keysWith(final String name, final List<?> values)
+    {
+        final Map<Object, Set<String>> keys = groups.computeIfAbsent(name, (same) ->
         {
-            final Spot place = places.next();
-            if (fits(fieldsByKey.get(place.key), conditions))
+            final Map<Object, Set<String>> all = new HashMap<>();
+            fieldsByKey.forEach((key, fields) -> group(all, key, fields.get(name)));
+            return all;
+        });
+        return Stream.concat(values.stream(), Stream.of("")).distinct().filter((it) -> matches(it, values))
+            .map((it) -> keys.getOrDefault(it, Set.of())).toList();
+    }
+
+    private static int sizeOf(final List<Set<String>> sets)
+    {
+        return sets.stream().mapToInt(Set::size).sum();
+    }
+
+    /** Walks the part of an order that the cursor and the ranges of its field leave. */
+    private Found walk(final NavigableSet<Spot> rising, final Map<?, ?> search, final int passedMax)
+    {
+        final List<?> conditions = (List<?>)search.get("conditions");
+        final boolean isDescending = (Boolean)search.get("isDescending");
+        long least = Long.MIN_VALUE;
+        long most = Long.MAX_VALUE;
+        for (final Object it : conditions)
+        {
+            if (it instanceof List<?> range && range.get(0).equals(search.get("order")) &&
+                range.get(1) instanceof Long from)
+            {
+                least = Math.max(least, from);
+                most = Math.min(most, (Long)range.get(2));
+            }
+        }
+        // A key begins with a letter or a digit, so it lies between these two.
+        final Spot edge = isDescending ? new Spot(most, "\uffff") : new Spot(least, "");
+        final Spot after = Spot.of((String)search.get("cursor"));
+        final Spot start = after != null && after.compareTo(edge) < 0 == isDescending ? after : edge;
+
+        final List<Spot> found = new ArrayList<>();
+        Spot last = start;
+        int passed = 0;
+        for (final Spot place : (isDescending ? rising.descendingSet() : rising).tailSet(start, false))
+        {
+            if (place.number < least || place.number > most)
+            {
+                break;
+            }
+            final boolean fits = fits(fieldsByKey.get(place.key), conditions);
+            if (fits && found.size() == (Long)search.get("size"))
+            {
+                return new Found(found, found.getLast().cursor());
+            }
+            if (fits)
             {
                 found.add(place);
             }
+            else if (++passed == passedMax)
+            {
+                return new Found(found, isDescending ? between(place, last) : between(last, place));
+            }
+            last = place;
         }
-        return found;
+        return new Found(found, "");
+    }
+
+    /** Returns a cursor above a place, and up to the next. A player may get it, so it shows little of their keys. */
+    private static String between(final Spot low, final Spot high)
+    {
+        final int[] key = high.key.codePoints().toArray();
+        final int shared = low.number == high.number ? Arrays.mismatch(low.key.codePoints().toArray(), key) : 0;
+        return new Spot(high.number, new String(key, 0, Math.min(key.length, shared + 1))).cursor();
     }
 
     private static Object zeroed(final Object value)

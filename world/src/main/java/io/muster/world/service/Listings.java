@@ -129,21 +129,19 @@ final class Listings
     CompletableFuture<ObjectNode> page(final String collection, final String searchJson)
     {
         final Map<?, ?> search = read(searchJson.getBytes(UTF_8), Map.class);
-        final ListingCopy copy = copies.computeIfAbsent(collection, (same) -> new ListingCopy(parts.store, collection));
+        final ListingCopy copy = copies.computeIfAbsent(collection, (same) -> new ListingCopy(parts, collection));
         return copy.refresh().thenCompose((ignored) ->
         {
-            Futures.each(copy.takeLacking(search), (it) -> repair(collection, it));
-            final List<Spot> places = copy.find(search);
-            return Futures.map(places.stream().limit((Long)search.get("size")).toList(), (it) ->
-                textOf(collection, it.key()).thenApply((text) ->
-                {
-                    if (text.isEmpty())
-                    {
-                        repair(collection, copy.get(it.key()));
-                    }
-                    return text;
-                }).exceptionally((away) -> "")).thenApply((texts) -> pageOf(places, texts));
-        });
+            copy.takeLacking(search).thenAccept((lacking) -> Futures.each(lacking, (it) -> repair(collection, it)));
+            return copy.find(search);
+        }).thenCompose((found) -> Futures.map(found.places(), (it) -> textOf(collection, it.key()).thenApply((text) ->
+        {
+            if (text.isEmpty())
+            {
+                copy.get(it.key()).thenAccept((known) -> repair(collection, known));
+            }
+            return text;
+        }).exceptionally((away) -> "")).thenApply((texts) -> pageOf(found.places(), texts, found.next())));
     }
 
     private CompletableFuture<Void> repair(final String collection, final ListedOwner known)
@@ -152,7 +150,7 @@ final class Listings
             update(collection, known.key, List.copyOf(known.fields.keySet()), null).exceptionally((away) -> null);
     }
 
-    private static ObjectNode pageOf(final List<Spot> places, final List<String> texts)
+    private static ObjectNode pageOf(final List<Spot> places, final List<String> texts, final String next)
     {
         final ObjectNode page = Task.JSON.createObjectNode();
         final ObjectNode found = page.putObject("found");
@@ -169,6 +167,6 @@ final class Listings
                 found.put(places.get(count).key(), texts.get(count));
             }
         }
-        return page.put("next", count < places.size() ? places.get(count - 1).cursor() : "");
+        return page.put("next", count < places.size() ? places.get(count - 1).cursor() : next);
     }
 }

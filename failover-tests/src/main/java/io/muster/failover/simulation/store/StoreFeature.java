@@ -87,7 +87,8 @@ public final class StoreFeature implements SimulatedFeature
         for (int i = 0; i < NODES; i++)
         {
             final ServiceEnvironment environment =
-                new ServiceEnvironment(FIRST_NODE_ID + i, this::nowMs, new Random(FIRST_NODE_ID + i), outside);
+                new ServiceEnvironment(FIRST_NODE_ID + i, this::nowMs, new Random(FIRST_NODE_ID + i), outside,
+                Runnable::run);
             worldNodes.add(new SimulatedWorldNode(FIRST_NODE_ID + i, world.context(), world.splitRandom(),
                 (outbox) -> started(outbox, new WorldFeatures(outbox, store, new SimulatedLogins(outbox, bans),
                     stream.newPublisher(outbox), environment, (warning) -> {}))));

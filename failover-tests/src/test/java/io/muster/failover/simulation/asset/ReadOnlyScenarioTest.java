@@ -111,6 +111,8 @@ class ReadOnlyScenarioTest
         sit();
         buy(1);
         await(() -> town.sword == 1);
+        // The standby gets that tick. Without it, the new copy would learn of both swords by one call.
+        world.run(100);
         storeUnreported(2);
         store.rows().commit(Commit.of(adaId, Change.delete(Keyword.of(BAG), "spare", StoreLimits.ANY_VERSION)));
 
