@@ -81,16 +81,15 @@ public final class CallBenchmark
     /** @param folder empty. */
     public CallReport run(final Path folder) throws IOException
     {
-        progress.begin("comparing the databases");
         final List<String> settings = List.of(
             "game.jars=" + ServiceJar.write(folder, SOURCE + SendTimes.SOURCE + LargeAccountCalls.SOURCE),
             "session.callRate=100000");
-        final PostgresCalls postgres = LocalPostgres.isInstalled() ? PostgresCalls.measure(settings, roundNs) : null;
+        final PostgresCalls postgres = LocalPostgres.isInstalled() ? onPostgres(settings) : null;
         progress.begin("starting a server");
         try (TemporaryServer server = new TemporaryServer(); PlainShop shop = new PlainShop(folder.resolve("plain.db")))
         {
             final long pid = server.start(settings);
-            final List<CallLoad> loads = compare(server.playerEndpoints(), shop);
+            final List<CallLoad> loads = compare(server.playerEndpoints(), shop, true);
             progress.begin("buying with a large account");
             final LargeAccountCalls large = LargeAccountCalls.measure(server.playerEndpoints(), roundNs);
             progress.begin("sending to one account");
@@ -107,7 +106,22 @@ public final class CallBenchmark
         }
     }
 
-    private List<CallLoad> compare(final List<String> endpoints, final PlainShop shop) throws IOException, SQLException
+    private PostgresCalls onPostgres(final List<String> settings) throws IOException
+    {
+        progress.begin("starting PostgreSQL");
+        try
+        {
+            return PostgresCalls.measure(settings, this);
+        }
+        catch (final SQLException ex)
+        {
+            throw ErrorCode.LOAD_ENDED.exception("PostgreSQL failed: " + ex.getMessage(), ex);
+        }
+    }
+
+    /** Returns the loads of all players and of one, each on both sides, and that of a shared owner. */
+    List<CallLoad> compare(final List<String> endpoints, final PlainShop shop, final boolean hasShared)
+        throws IOException, SQLException
     {
         try (CallingPlayers players = new CallingPlayers(endpoints, PLAYERS);
             PlainPlayers plain = new PlainPlayers(shop.address(), PLAYERS))
@@ -120,7 +134,7 @@ public final class CallBenchmark
             for (int round = 0; round < WARM_UP_ROUNDS + ROUNDS; round++)
             {
                 progress.update("rounds of purchases", round, WARM_UP_ROUNDS + ROUNDS);
-                for (int i = 0; i < loads.size(); i++)
+                for (int i = 0; i < loads.size() - (hasShared ? 0 : 1); i++)
                 {
                     if (round == WARM_UP_ROUNDS)
                     {

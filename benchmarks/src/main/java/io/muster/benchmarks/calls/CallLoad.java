@@ -77,6 +77,12 @@ final class CallLoad
         return latencyNs.getTotalCount() * 1e9 / measuredNs;
     }
 
+    /** Returns the purchases of a second in times of those of another load. */
+    double ratioTo(final CallLoad other)
+    {
+        return Math.round(100 * perSecond() / other.perSecond()) / 100.0;
+    }
+
     double ms(final double percentile)
     {
         return Math.round(latencyNs.getValueAtPercentile(percentile) / 1e4) / 100.0;

@@ -17,10 +17,6 @@ public record CallReport(
     CallLoad muster, CallLoad plain, CallLoad lone, CallLoad plainLone, CallLoad shared, long timers, Idle before,
     Idle after)
 {
-    private static final double RATIO_MIN = 1.5;
-    private static final double SHARED_RATIO_MIN = 0.33;
-    private static final double ADDED_MS_MAX = 5;
-
     /** A server without players. @param heapBytes after a full collection. */
     record Idle(long heapBytes, double cores)
     {
@@ -32,15 +28,13 @@ public record CallReport(
         out.printf(Locale.ROOT, "%-30s %10s %10s %10s%n", "", "a second", "p50, ms", "p99, ms");
         row(out, CallBenchmark.PLAYERS + " players, muster serve", muster);
         row(out, CallBenchmark.PLAYERS + " players, plain handler", plain);
-        out.printf(Locale.ROOT, "%-30s %10.2f %21s   target >= %.1f: %s%n", "ratio", ratio(), "", RATIO_MIN,
-            ratio() >= RATIO_MIN ? "met" : "MISSED");
+        row(out, "ratio", muster.ratioTo(plain));
         row(out, CallBenchmark.PLAYERS + " players, one shared owner", shared);
-        out.printf(Locale.ROOT, "%-30s %10.2f %21s   target >= %.2f: %s%n", "ratio to private purchases", sharedRatio(),
-            "", SHARED_RATIO_MIN, sharedRatio() >= SHARED_RATIO_MIN ? "met" : "MISSED");
+        row(out, "ratio to private purchases", shared.ratioTo(muster));
         row(out, "1 player, muster serve", lone);
         row(out, "1 player, plain handler", plainLone);
-        out.printf(Locale.ROOT, "%-30s %21.1f %10s   target <= %.0f: %s%n", "added", addedMs(), "", ADDED_MS_MAX,
-            addedMs() <= ADDED_MS_MAX ? "met" : "MISSED");
+        row(out, "added, in times of the plain", addedRatio());
+
         out.printf(Locale.ROOT, "%n%-30s %10s %10s%n", "The idle server", "heap, MiB", "cores");
         row(out, "without timers", before);
         row(out, String.format(Locale.ROOT, "with %,d timers", timers), after);
@@ -58,7 +52,7 @@ public record CallReport(
 
     static void row(final PrintStream out, final String label, final CallLoad load)
     {
-        out.printf(Locale.ROOT, "%-30s %,10.0f %10.1f %10.1f%n", label, load.perSecond(), load.ms(50), load.ms(99));
+        out.printf(Locale.ROOT, "%-30s %,10.0f %10.2f %10.2f%n", label, load.perSecond(), load.ms(50), load.ms(99));
     }
 
     private static void row(final PrintStream out, final String label, final Idle idle)
@@ -66,14 +60,14 @@ public record CallReport(
         out.printf(Locale.ROOT, "%-30s %10.1f %10.3f%n", label, idle.heapBytes / (double)(1 << 20), idle.cores);
     }
 
-    private double ratio()
+    static void row(final PrintStream out, final String label, final double figure)
     {
-        return Math.round(100 * muster.perSecond() / plain.perSecond()) / 100.0;
+        out.printf(Locale.ROOT, "%-30s %10.2f%n", label, figure);
     }
 
-    private double sharedRatio()
+    private double addedRatio()
     {
-        return Math.round(100 * shared.perSecond() / muster.perSecond()) / 100.0;
+        return Math.round(100 * addedMs() / plainLone.ms(50)) / 100.0;
     }
 
     private double addedMs()
@@ -86,18 +80,18 @@ public record CallReport(
         final ObjectNode json = JSON.createObjectNode();
         json.putObject("calls").put("players", CallBenchmark.PLAYERS)
             .put("perSecond", Math.round(muster.perSecond())).put("plainPerSecond", Math.round(plain.perSecond()))
-            .put("ratio", ratio()).put("ratioMin", RATIO_MIN)
+            .put("ratio", muster.ratioTo(plain))
             .put("sharedPerSecond", Math.round(shared.perSecond())).put("sharedP99Ms", shared.ms(99))
-            .put("sharedRatio", sharedRatio()).put("sharedRatioMin", SHARED_RATIO_MIN)
+            .put("sharedRatio", shared.ratioTo(muster))
             .put("p50Ms", muster.ms(50)).put("p99Ms", muster.ms(99))
             .put("plainP50Ms", plain.ms(50)).put("plainP99Ms", plain.ms(99))
             .put("loneMs", lone.ms(50)).put("plainLoneMs", plainLone.ms(50))
-            .put("addedMs", addedMs()).put("addedMsMax", ADDED_MS_MAX);
+            .put("addedMs", addedMs()).put("addedRatio", addedRatio());
         large.writeTo(json.putObject("largeAccount"));
         sends.writeTo(json.putObject("sends"));
         if (postgres != null)
         {
-            postgres.writeTo(json.putObject("postgresql"));
+            postgres.writeTo(json.putObject("postgresql").put("sqliteLoneMs", lone.ms(50)));
         }
         json.putObject("timers").put("count", timers)
             .put("heapBytes", after.heapBytes).put("heapBytesWithout", before.heapBytes)

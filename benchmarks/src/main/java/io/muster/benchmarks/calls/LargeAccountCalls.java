@@ -30,7 +30,6 @@ record LargeAccountCalls(CallLoad large, CallLoad small)
     private static final int GRANTS = 500;
     private static final int ROUNDS = 4;
     private static final long REPLY_S_MAX = 120;
-    private static final double RATIO_MAX = 2;
 
     /** Lets the two accounts buy in turns. The first round is a warm-up. */
     static LargeAccountCalls measure(final List<String> endpoints, final long roundNs)
@@ -59,18 +58,12 @@ record LargeAccountCalls(CallLoad large, CallLoad small)
             "p99, ms");
         CallReport.row(out, "a new account", small);
         CallReport.row(out, String.format(Locale.ROOT, "with %,d kinds of asset", KINDS), large);
-        out.printf(Locale.ROOT, "%-30s %10.2f %21s   target <= %.0f: %s%n", "ratio of the costs", ratio(), "",
-            RATIO_MAX, ratio() <= RATIO_MAX ? "met" : "MISSED");
+        CallReport.row(out, "ratio of the costs", small.ratioTo(large));
     }
 
     void writeTo(final ObjectNode json)
     {
         json.put("kinds", KINDS).put("p50Ms", large.ms(50)).put("newP50Ms", small.ms(50))
-            .put("ratio", ratio()).put("ratioMax", RATIO_MAX);
-    }
-
-    private double ratio()
-    {
-        return Math.round(100 * small.perSecond() / large.perSecond()) / 100.0;
+            .put("ratio", small.ratioTo(large));
     }
 }

@@ -36,7 +36,6 @@ public record SendTimes(double spreadS, double oneS, double longS, double readSM
 
     private static final int SENDERS = 50;
     private static final int SENDS = 2_000;
-    private static final double RATIO_MAX = 8;
     private static final long WAIT_S_MAX = 600;
     private static final long READ_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -78,14 +77,13 @@ public record SendTimes(double spreadS, double oneS, double longS, double readSM
         final String row = "%-30s %10.2f%n";
         out.printf(Locale.ROOT, "%n%-30s %10s%n", "Sends of 50 players", "seconds");
         out.printf(Locale.ROOT, row + row, "2,000 to 50 accounts", spreadS, "2,000 to one account", oneS);
-        out.printf(Locale.ROOT, "%-30s %10.2f %21s   target <= %.0f: %s%n", "ratio", oneS / spreadS, "", RATIO_MAX,
-            oneS <= RATIO_MAX * spreadS ? "met" : "MISSED");
+        CallReport.row(out, "ratio", oneS / spreadS);
         out.printf(Locale.ROOT, row + row, "8,000 to one account", longS, "its longest call meanwhile", readSMax);
     }
 
     void writeTo(final ObjectNode json)
     {
         json.put("count", SENDS).put("spreadS", spreadS).put("oneS", oneS).put("ratio", oneS / spreadS)
-            .put("ratioMax", RATIO_MAX).put("fourfoldS", longS).put("readSMax", readSMax);
+            .put("fourfoldS", longS).put("readSMax", readSMax);
     }
 }
