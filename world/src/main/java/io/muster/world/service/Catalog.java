@@ -91,7 +91,12 @@ final class Catalog
     /** Returns null if there is no such method. */
     Method find(final Trigger trigger, final String name)
     {
-        for (final Method method : methods())
+        return find(methods(), trigger, name);
+    }
+
+    private static Method find(final List<Method> all, final Trigger trigger, final String name)
+    {
+        for (final Method method : all)
         {
             if (method.isFor(trigger, name))
             {
@@ -128,8 +133,7 @@ final class Catalog
     /** Returns the ids of the game nodes that are up and have a method. */
     List<Integer> nodesWith(final Trigger trigger, final String name)
     {
-        return live.entrySet().stream()
-            .filter((it) -> it.getValue().methods.stream().anyMatch((method) -> method.isFor(trigger, name)))
+        return live.entrySet().stream().filter((it) -> find(it.getValue().methods, trigger, name) != null)
             .map(Map.Entry::getKey).toList();
     }
 

@@ -84,10 +84,14 @@ final class Draws
     void load(final Books books, final String method)
     {
         document = books.get("draws " + TextHash.of(method));
-        kept = !isKeeping || document.version() == StoreLimits.ABSENT ? List.of() :
-            Stream.of(Task.read(document.contents(), Kept[].class))
-            .filter((it) -> isRecent(it) || it.key != null && !OF_OTHERS.contains(it.code)).toList();
+        kept = List.of();
         untried.clear();
+        if (!isKeeping || document.version() == StoreLimits.ABSENT)
+        {
+            return;
+        }
+        kept = Stream.of(Task.read(document.contents(), Kept[].class))
+            .filter((it) -> isRecent(it) || it.key != null && !OF_OTHERS.contains(it.code)).toList();
         kept.stream().filter((it) -> it.key != null && hasArguments(it)).forEach(untried::add);
         kept.stream().filter((it) -> it.key != null && !hasArguments(it)).limit(TRIED_MAX).forEach(untried::add);
     }
@@ -145,11 +149,14 @@ final class Draws
     /** Returns the refusal of the newest kept draw if the last run has made a new draw beyond the limit, else NONE. */
     RefusalCode limit()
     {
+        if (drawn == null || used != null || request.trigger() != Trigger.PLAYER)
+        {
+            return RefusalCode.NONE;
+        }
         final int weight = kept.stream().filter(this::isRecent)
             .mapToInt((it) -> it.code == RefusalCode.BALANCE_TOO_LOW ||
             isUnseated && it.code == RefusalCode.DOCUMENT_IN_PLAY ? 1 : KEPT_MAX / RECENT_MAX).sum();
-        return drawn != null && used == null && request.trigger() == Trigger.PLAYER && weight >= KEPT_MAX ?
-            kept.get(0).code : RefusalCode.NONE;
+        return weight >= KEPT_MAX ? kept.get(0).code : RefusalCode.NONE;
     }
 
     /** Returns the changes for the end of the call. They conflict if another node has changed the draws. */

@@ -240,6 +240,10 @@ final class Plan
     /** Credits go first, so that a notice of a gift follows the gift. A gift that cannot arrive returns. */
     private void finish()
     {
+        if (tasks.isEmpty() && replaced.isEmpty() && !run.has(EffectKind.TRANSFER))
+        {
+            return;
+        }
         final int others = tasks.size();
         Receivers.transfersOf(run).forEach(this::credit);
         Collections.rotate(tasks, -others);

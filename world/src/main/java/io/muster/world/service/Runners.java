@@ -88,19 +88,24 @@ final class Runners
     private void send(final Sent run)
     {
         final List<Integer> all = catalog.nodesWith(run.request.trigger(), run.request.name());
-        final List<Integer> replying =
-            all.stream().filter((it) -> avoidedUntilNs.getOrDefault(it, Long.MIN_VALUE) <= agent.nowNs()).toList();
-        final List<Integer> nodes = !replying.isEmpty() ? catalog.nearestOf(replying) :
-            all.stream().min(Comparator.comparing(avoidedUntilNs::get)).stream().toList();
         run.sentNs = agent.nowNs();
-        final long caller =
-            TextHash.mix(run.request.owner() == Books.CLUSTER ? run.request.digest() : run.request.owner());
-        run.nodeId = nodes.contains(run.nodeId) ? run.nodeId :
-            nodes.stream().max(Comparator.comparingLong((it) -> TextHash.mix(caller + it))).orElse(0);
+        run.nodeId = all.size() == 1 ? all.getFirst() : choose(run, all);
         if (run.nodeId != 0)
         {
             outbox.send(run.nodeId, run.message.apply(run.id));
         }
+    }
+
+    private int choose(final Sent run, final List<Integer> all)
+    {
+        final List<Integer> replying =
+            all.stream().filter((it) -> avoidedUntilNs.getOrDefault(it, Long.MIN_VALUE) <= agent.nowNs()).toList();
+        final List<Integer> nodes = !replying.isEmpty() ? catalog.nearestOf(replying) :
+            all.stream().min(Comparator.comparing(avoidedUntilNs::get)).stream().toList();
+        final long caller =
+            TextHash.mix(run.request.owner() == Books.CLUSTER ? run.request.digest() : run.request.owner());
+        return nodes.contains(run.nodeId) ? run.nodeId :
+            nodes.stream().max(Comparator.comparingLong((it) -> TextHash.mix(caller + it))).orElse(0);
     }
 
     void on(final CallRanDecoder packet)
