@@ -27,18 +27,20 @@ final class CallBatch
     private final List<Request> requests;
     private final long owner;
     private final long beganNs;
+    private final boolean isOfQuestions;
 
     CallBatch(final ServiceParts parts, final List<Request> requests)
     {
         this.parts = parts;
         this.requests = requests;
         owner = requests.getFirst().owner();
+        isOfQuestions = requests.getFirst().question() != null;
         beganNs = parts.agent.nowNs();
     }
 
     /**
-     * Returns the replies to the first requests, at least one. No call follows a refusal that may pass, since it would
-     * overtake the refused work. The future never fails.
+     * Returns the replies to the first requests, at least one. No send follows a refusal that may pass, since it would
+     * overtake the refused one. The future never fails.
      */
     CompletableFuture<List<Reply>> start()
     {
@@ -57,7 +59,7 @@ final class CallBatch
     /** A call that leaves the draft ends the batch, and is the first of the next one. */
     private CompletableFuture<List<Reply>> run(final OwnerDraft draftOrNull, final int count)
     {
-        if (replies.size() == count || !replies.isEmpty() && (replies.getLast().mayPass() ||
+        if (replies.size() == count || !replies.isEmpty() && (!isOfQuestions && replies.getLast().mayPass() ||
             draftOrNull != null && parts.agent.nowNs() - beganNs > OPEN_NS))
         {
             return Futures.of(replies);
@@ -99,8 +101,7 @@ final class CallBatch
 
     private CompletableFuture<List<Reply>> away()
     {
-        return Futures.of(Collections.nCopies(
-            requests.getFirst().question() != null ? requests.size() : 1, Reply.of(RefusalCode.STORE_AWAY)));
+        return Futures.of(Collections.nCopies(isOfQuestions ? requests.size() : 1, Reply.of(RefusalCode.STORE_AWAY)));
     }
 
     private CompletableFuture<List<Reply>> runAlone(final int count)

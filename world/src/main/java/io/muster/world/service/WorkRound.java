@@ -48,6 +48,8 @@ final class WorkRound
     private long startMs;
     private int untried;
     private int repeats;
+    /** What has refused one send, such as a seat, may refuse each batch, whose runs would all be in vain. */
+    private boolean hasPutOff;
 
     /**
      * @param isUnseated true if a seat of the owner has just ended, or a call has made room for a document.
@@ -141,7 +143,7 @@ final class WorkRound
 
     private boolean isNewSend(final StoredTask work)
     {
-        return work.isInInbox() && work.trigger() == Trigger.TIMER && work.task().delays() == 0 &&
+        return !hasPutOff && work.isInInbox() && work.trigger() == Trigger.TIMER && work.task().delays() == 0 &&
             heldUntilMsOf(work) == null;
     }
 
@@ -215,6 +217,7 @@ final class WorkRound
     /** The list of failed work gets its entry first. If that fails, the next attempt follows soon. */
     private CompletableFuture<Void> putOff(final StoredTask work, final Reply reply, final byte[] key, final long dueMs)
     {
+        hasPutOff = true;
         final boolean isNews = TaskFailure.isLasting(reply.code()) && !work.hasFailed();
         return (isNews ? parts.failed.add(owner, work.task()) : Futures.of(true)).thenCompose((isListed) ->
         {

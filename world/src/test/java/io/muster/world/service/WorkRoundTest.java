@@ -83,6 +83,16 @@ class WorkRoundTest
     }
 
     @Test
+    void shouldNotRunABatchForEachSendThatTheStoreRefuses()
+    {
+        answer((number) -> ran("", inBag(EffectKind.PUT, "", "")));
+
+        send(1, 100);
+
+        assertTrue(node.runs.size() < 2 * 100, node.runs.size() + " runs");
+    }
+
+    @Test
     void shouldRunANewSendBeforeTheRepeatsOfFailedOnes()
     {
         answer((number) -> number <= 100 ? refused(RefusalCode.CALL_FAILED, "") : ran("", add("coins", number)));
