@@ -126,8 +126,20 @@ final class GroupSaver
         for (final String table : StoreSchema.OWNED_TABLES)
         {
             final String key = StoreSchema.KEYS.get(table);
-            hasMore |= ERASED_ROWS_MAX == sql.update("DELETE FROM " + table + " WHERE (" + key + ") IN (SELECT " + key +
-                " FROM " + table + " WHERE owner = ? ORDER BY " + key + " LIMIT " + ERASED_ROWS_MAX + ")", owner);
+            final String rows = " FROM " + table + " WHERE owner = " + owner;
+            final Object[] firstKept = sql.first(
+                "SELECT " + key + rows + " ORDER BY " + key + " LIMIT 1 OFFSET " + ERASED_ROWS_MAX,
+                (row) -> key.contains(",") ?
+                new Object[]{ row.getObject(1), row.getObject(2) } : new Object[]{ row.getObject(1) });
+            if (firstKept == null)
+            {
+                sql.update("DELETE" + rows);
+            }
+            else
+            {
+                sql.update("DELETE" + rows + " AND (" + key + ") < (" + key.replaceAll("\\w+", "?") + ")", firstKept);
+                hasMore = true;
+            }
         }
         return hasMore;
     }

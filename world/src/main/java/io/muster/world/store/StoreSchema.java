@@ -28,10 +28,10 @@ final class StoreSchema
     /** The tables with rows of an owner, beside {@code store_owners}. */
     static final List<String> OWNED_TABLES = List.of(
         "store_documents", "store_balances", "store_ledger", "store_marks", "store_lists", "store_list_entries");
-    /** The primary keys of those tables. */
+    /** The columns that follow the owner in the primary keys of those tables. */
     static final Map<String, String> KEYS = Map.of(
-        "store_documents", "owner, collection, name", "store_balances", "owner, asset", "store_ledger", "owner, entry",
-        "store_marks", "owner, writer", "store_lists", "owner, list", "store_list_entries", "owner, list, number");
+        "store_documents", "collection, name", "store_balances", "asset", "store_ledger", "entry",
+        "store_marks", "writer", "store_lists", "list", "store_list_entries", "list, number");
 
     /** The number of a database that belongs to no store yet. */
     static final int UNCLAIMED = -1;

@@ -3,6 +3,7 @@ package io.muster.world.store;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteResult;
 import io.muster.codecs.world.SlotTable;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -169,6 +170,8 @@ abstract class SqlStoreContract extends StoreContract
         write(put("a", 0, "one"), Change.add("coins", 5, ""));
         append(store, 1);
         store.commit(Commit.of(owner, kinds(0, 3 * GroupSaver.ERASED_ROWS_MAX))).join();
+        store.commit(Commit.of(owner, IntStream.range(0, 2 * GroupSaver.ERASED_ROWS_MAX)
+            .mapToObj((i) -> Change.put(StoreLimits.INBOX, "d" + i, 0, new byte[0])).toList())).join();
 
         // One transaction, as before a crash.
         backendOf((DatabaseStore)store, 0).run(List.of(new EraseOperation(owner)), true);
