@@ -2561,6 +2561,7 @@
         <field name="keyEpoch" id="3" type="int32" description="Logins with a lower one are no longer valid"/>
         <field name="code" id="4" type="RefusalCode" description="The reason that the player receives"/>
         <field name="banUntilMs" id="880" type="int64" sinceVersion="6" description="The epoch time at which the ban of the account ends; the largest number if it has no end; 0 without a ban"/>
+        <field name="isClosed" id="881" type="BooleanType" sinceVersion="8" description="With ACCOUNT_LOGGED_OUT: TRUE for a deletion that can still be undone. The player receives OWNER_DELETED, but the account keeps its guild and its scores"/>
     </sbe:message>
     <sbe:message name="AccountRevoked" id="305" semanticType="master>world" sinceVersion="5" description="The reply to RevokeAccount">
         <field name="commandId" id="1" type="int64"/>

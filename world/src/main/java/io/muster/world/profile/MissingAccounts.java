@@ -69,7 +69,8 @@ public final class MissingAccounts
         return profiles.missingAmong(accountIds)
             .thenAccept((missing) -> missing.forEach((id) -> outbox.command((buffer, header) ->
                 new RevokeAccountEncoder().wrapAndApplyHeader(buffer, 0, header).commandId(0).accountId(id)
-                    .keyEpoch(Integer.MAX_VALUE).code(RefusalCode.OWNER_DELETED).banUntilMs(0).limit())));
+                    .keyEpoch(Integer.MAX_VALUE).code(RefusalCode.OWNER_DELETED).banUntilMs(0)
+                    .isClosed(BooleanType.FALSE).limit())));
     }
 
     /** Like {@link #remove}, for a caller that cannot wait for an outage to end. */

@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.sanction;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.MuteAccountEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RevokeAccountEncoder;
@@ -83,7 +84,7 @@ public final class SanctionFeature implements SimulatedFeature
         final Outbox.Encoding command = (buffer, header) -> new RevokeAccountEncoder()
             .wrapAndApplyHeader(buffer, 0, header).commandId(0).accountId(accountId).keyEpoch(keyEpoch)
             .code(untilMs == 0 ? RefusalCode.ACCOUNT_LOGGED_OUT : RefusalCode.ACCOUNT_BANNED)
-            .banUntilMs(untilMs).limit();
+            .banUntilMs(untilMs).isClosed(BooleanType.FALSE).limit();
         store.command(command);
         later(2_000, () -> store.command(command));
     }

@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.sanction;
 
 import io.muster.codecs.BeginOperationEncoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeFriendEncoder;
 import io.muster.codecs.FriendAction;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -81,6 +82,7 @@ public enum ScriptedSanction
         final StoreFeature store, final long accountId, final int keyEpoch, final RefusalCode code, final long untilMs)
     {
         store.command((buffer, header) -> new RevokeAccountEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .commandId(0).accountId(accountId).keyEpoch(keyEpoch).code(code).banUntilMs(untilMs).limit());
+            .commandId(0).accountId(accountId).keyEpoch(keyEpoch).code(code).banUntilMs(untilMs)
+            .isClosed(BooleanType.FALSE).limit());
     }
 }

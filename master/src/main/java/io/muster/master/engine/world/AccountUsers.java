@@ -163,7 +163,9 @@ final class AccountUsers
         final int user = users.byAccount(command.accountId());
         if (user != UserDirectory.NONE && users.keyEpoch(user) < command.keyEpoch())
         {
-            userCommands.logOut(user, code);
+            final boolean isClosed =
+                code == RefusalCode.ACCOUNT_LOGGED_OUT && command.isClosedRaw() == BooleanType.TRUE.value();
+            userCommands.logOut(user, isClosed ? RefusalCode.OWNER_DELETED : code);
         }
 
         if (code == RefusalCode.OWNER_DELETED && command.accountId() > 0)

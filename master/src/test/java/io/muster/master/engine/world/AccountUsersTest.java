@@ -82,6 +82,22 @@ class AccountUsersTest
     }
 
     @Test
+    void shouldTellAClosedAccountOfItsDeletionAndNotTakeItForDeleted()
+    {
+        final TestLog latest = TestLog.atLevel(Capability.ONE_BEHAVIOUR.level());
+        final TestNode accounts = TestNode.world(latest, 3).up();
+        final TestNode gateway = TestNode.session(latest, 1).up();
+        gateway.exchange((it) -> it.enterAccount(11, ANN, 0, "ann"));
+
+        accounts.send((it) -> it.add((buffer, at) -> new RevokeAccountEncoder()
+            .wrapAndApplyHeader(buffer, at, new MessageHeaderEncoder()).accountId(ANN).keyEpoch(1)
+            .code(RefusalCode.ACCOUNT_LOGGED_OUT).banUntilMs(0).isClosed(BooleanType.TRUE).encodedLength()));
+
+        assertEquals(List.of("UserRefused 11 OWNER_DELETED", "UserRefused 12 ACCOUNT_LOGGED_OUT"),
+            gateway.exchange((it) -> it.enterAccount(12, ANN, 0, "ann")));
+    }
+
+    @Test
     void shouldRenameAUserAndTakeTheNameFromAnotherAccountOnlyFinally()
     {
         final TestLog fair = TestLog.atLevel(Capability.ORDERED_LOGINS.level());
