@@ -255,7 +255,8 @@ final class AccountAdapter implements AccountMessages
             return reply.name(account.name()).limit();
         });
         revocations.send(account.id());
-        if (account.state() == AccountState.DELETING)
+        // An account that is only closed still has its name.
+        if (account.state() == AccountState.DELETING && account.name().isEmpty())
         {
             deletions.finish(account.id());
         }

@@ -156,6 +156,7 @@ final class AccountCalls
             credentials.stream().noneMatch((it) -> it.kind() == CredentialKind.EMAIL), RefusalCode.CREDENTIAL_PRESENT);
         AccountRefusal.require(credentials.size() < CREDENTIALS_MAX, RefusalCode.CREDENTIALS_TOO_MANY);
         rows.link(account.id(), key, clock.time());
+        FormerCredentials.forget(rows, account.id(), (it) -> !it.isAddress() && it.isOf(key));
     }
 
     /** Removes a credential and the tokens of its logins. An unknown id changes nothing, since it may be a repeat. */
@@ -170,7 +171,7 @@ final class AccountCalls
 
         return change(call, (rows, account) ->
         {
-            Recovery.beforeUnlink(rows, account.id(), credentialId);
+            Recovery.beforeUnlink(rows, account.id(), credentialId, clock.time());
             rows.unlink(account.id(), credentialId);
         });
     }
@@ -225,7 +226,7 @@ final class AccountCalls
         return once(call, () -> changeOnce(call, (rows, account) ->
         {
             HeldCredentials.hold(rows, account.id(), call.mutedUntilMs(), clock.time());
-            Deletions.begin(rows, account, clock.time());
+            Deletions.byPlayer(rows, account, clock.time());
         }).whenComplete((account, error) ->
         {
             if (error == null && call.mutedUntilMs() > nowMs)

@@ -2,6 +2,7 @@ package io.muster.world.account;
 
 import org.agrona.concurrent.EpochClock;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -37,10 +38,11 @@ record AccountChanges(
         {
             final AccountRow before = rows.lock(id);
             final Account described = rows.describe(id, clock.time());
+            final List<AccountRows.FormerRow> formers = FormerCredentials.addresses(rows, id, clock.time());
             change.apply(rows, before);
 
-            final AccountDifference difference =
-                new AccountDifference(before, described, rows.get(id), rows.describe(id, clock.time()));
+            final AccountDifference difference = new AccountDifference(before, described, rows.get(id),
+                rows.describe(id, clock.time()), formers, FormerCredentials.addresses(rows, id, clock.time()));
             return new Committed(difference, events.record(rows, id, difference.events(by)), clock.time());
         }).thenApply((committed) ->
         {
@@ -49,7 +51,7 @@ record AccountChanges(
             {
                 renames.sendAll();
             }
-            if (committed.difference.isDeletion())
+            if (committed.difference.isDeletion() || committed.difference.isClosing())
             {
                 database.onDeleted();
             }

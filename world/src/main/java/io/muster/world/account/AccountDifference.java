@@ -9,8 +9,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** An account before and after a transaction. */
-record AccountDifference(AccountRow rowBefore, Account before, AccountRow rowAfter, Account after)
+/** An account and its former addresses, before and after a transaction. */
+record AccountDifference(
+    AccountRow rowBefore,
+    Account before,
+    AccountRow rowAfter,
+    Account after,
+    List<AccountRows.FormerRow> formersBefore,
+    List<AccountRows.FormerRow> formersAfter)
 {
     /** @param values of the fields of the type. */
     record Event(EventType type, List<Object> values)
@@ -29,6 +35,24 @@ record AccountDifference(AccountRow rowBefore, Account before, AccountRow rowAft
     boolean isDeletion()
     {
         return rowAfter.isDeleted() && !rowBefore.isDeleted();
+    }
+
+    /** True for a deletion that can still be undone. */
+    boolean isClosing()
+    {
+        return after.state() == AccountState.DELETING && !rowAfter.isDeleted() && !before.credentials().isEmpty();
+    }
+
+    boolean hasNewFormerAddress()
+    {
+        return !formersBefore.containsAll(formersAfter);
+    }
+
+    /** Returns the former addresses that can no longer reset the password. */
+    Stream<AccountRows.FormerRow> endedFormers()
+    {
+        return formersBefore.stream().filter((former) -> !formersAfter.contains(former) && after.credentials().stream()
+            .noneMatch((it) -> former.isOf(new CredentialKey(it.kind(), it.issuer(), it.subject()))));
     }
 
     boolean isRenamed()

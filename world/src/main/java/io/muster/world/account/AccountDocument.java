@@ -36,6 +36,9 @@ final class AccountDocument
     /** Left out while empty, since release 0.5 refuses a name that it does not know. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     final List<AccountRows.PendingEvent> events = new ArrayList<>();
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    final List<AccountRows.FormerRow> formers = new ArrayList<>();
     long verifiedCredentialId;
     /** The code of the revocation that waits for the master, or null. */
     RefusalCode revocation;
@@ -74,6 +77,14 @@ final class AccountDocument
         return revocation != null || renamedMs != 0 || isDeleting || !events.isEmpty();
     }
 
+    /** Returns the earliest time at which a former address or a closed account ends, or {@link Long#MAX_VALUE}. */
+    long expiryMs()
+    {
+        final long deletionMs = number(AccountNumber.DELETION_MS.name());
+        return formers.stream().filter(AccountRows.FormerRow::isAddress).mapToLong(AccountRows.FormerRow::untilMs)
+            .reduce(deletionMs == 0 ? Long.MAX_VALUE : deletionMs, Math::min);
+    }
+
     /** Returns the keys of the documents that give this account its name and its credentials. */
     Set<String> claims()
     {
@@ -94,6 +105,11 @@ final class AccountDocument
     static String claimOf(final CredentialKey key)
     {
         return "muster:credential:" + key.digest();
+    }
+
+    static String formerKeyOf(final String digest)
+    {
+        return "muster:former:" + digest;
     }
 
     static String claimOf(final NameKey name)

@@ -163,10 +163,39 @@ final class AccountDocuments implements AccountRows
     }
 
     @Override
+    public List<FormerRow> formers(final long accountId)
+    {
+        return List.copyOf(document(accountId).formers);
+    }
+
+    @Override
+    public void setFormers(final long accountId, final List<FormerRow> formers)
+    {
+        if (accounts.level.getAsInt() >= AccountTables.FORMERS.level())
+        {
+            changed(accountId).formers.clear();
+            changed(accountId).formers.addAll(formers);
+        }
+    }
+
+    @Override
+    public long formerOwner(final String digest)
+    {
+        return holderOf(AccountDocument.formerKeyOf(digest)).number("id");
+    }
+
+    @Override
+    public List<Long> withExpiries(final long nowMs, final int idsMax)
+    {
+        return accounts.expiring.find(nowMs + 1, idsMax);
+    }
+
+    @Override
     public void beginDeletion(final long accountId)
     {
         final AccountDocument document = changed(accountId);
-        Stream.of(document.credentials, document.tokens, document.guesses, document.codes).forEach(List::clear);
+        Stream.of(document.credentials, document.tokens, document.guesses, document.codes, document.formers)
+            .forEach(List::clear);
         Stream.of(AccountNumber.values()).map(Enum::name).forEach(document.columns::remove);
         document.verifiedCredentialId = 0;
         document.isDeleting = true;
@@ -385,8 +414,8 @@ final class AccountDocuments implements AccountRows
 
     private static Revocation revocationOf(final AccountDocument it)
     {
-        return it.revocation == null ? null :
-            new Revocation(it.number("id"), it.row().keyEpoch(), it.revocation, it.row().banUntilMs());
+        return it.revocation == null ? null : new Revocation(
+            it.number("id"), it.row().keyEpoch(), it.revocation, it.row().banUntilMs(), it.row().isDeleted());
     }
 
     private AccountDocument document(final long id)

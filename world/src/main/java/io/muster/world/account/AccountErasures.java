@@ -39,9 +39,8 @@ final class AccountErasures
     /** Records the committed logout of one device, by the next {@link #flush}. */
     void addLogout(final long timeMs, final long accountId, final byte[] tokenHash)
     {
-        record.appendLater(
-            new AccountErasure(timeMs, accountId, 0, 0, false, false, AccountErasure.tagOf(tokenHash), List.of())
-                .toNumbers());
+        record.appendLater(new AccountErasure(
+            timeMs, accountId, 0, 0, false, false, false, AccountErasure.tagOf(tokenHash), List.of()).toNumbers());
     }
 
     void flush()

@@ -9,6 +9,8 @@ enum AccountNumber
     VERIFIED_MS,
     /** The earliest time at which the player proved or linked an address that is unlinked now. */
     FORMER_ADDRESS_MS,
+    /** The time at which a closed account is deleted. */
+    DELETION_MS,
     /** The time of the last logout everywhere. */
     REVOKED_MS,
     /** The JWT with the latest expiry that the account has shown: its digest, first use, issue and expiry. */

@@ -188,6 +188,7 @@ public final class AccountOperations
                 {
                     Recovery.byOperator(rows, id);
                 }
+                Deletions.reopen(rows, id);
                 rows.setPassword(id, hash);
                 rows.forgetGuesses(id);
             }));

@@ -21,10 +21,34 @@ interface AccountRows
     /** A credential, and the account to which it belongs. */
     record LinkedAccount(AccountRow account, long credentialId)
     {
+        /** True for a former address, as {@link FormerCredentials#resetBy} returns it. */
+        boolean isFormer()
+        {
+            return credentialId < 0;
+        }
     }
 
     record CredentialRow(long id, CredentialKey key, long createdMs)
     {
+    }
+
+    /**
+     * A credential that the account has lost.
+     *
+     * @param id      that the credential had.
+     * @param untilMs for an address, the end of its right to a reset. For a device, the end of its refusal, or 0.
+     */
+    record FormerRow(long id, CredentialKind kind, String digest, long untilMs)
+    {
+        boolean isAddress()
+        {
+            return kind == CredentialKind.EMAIL;
+        }
+
+        boolean isOf(final CredentialKey key)
+        {
+            return digest.equals(key.digest());
+        }
     }
 
     /** @param origin the digest of the network to which the token was issued. */
@@ -46,7 +70,7 @@ interface AccountRows
     }
 
     /** A logout that the master has not confirmed. It carries the present ban, since it replaces an earlier one. */
-    record Revocation(long accountId, int keyEpoch, RefusalCode code, long banUntilMs)
+    record Revocation(long accountId, int keyEpoch, RefusalCode code, long banUntilMs, boolean isDeleted)
     {
     }
 
@@ -108,7 +132,19 @@ interface AccountRows
     /** Removes a credential and its tokens. @return false if it is unknown. */
     boolean removeCredential(long accountId, long credentialId);
 
-    /** Removes credentials, tokens, guesses, codes and numbers, and records that the store must erase the account. */
+    /** Returns the former credentials of an account in the order of their removal. */
+    List<FormerRow> formers(long accountId);
+
+    /** Replaces all former credentials of an account. Does nothing until the upgrade from 0.5 is finalized. */
+    void setFormers(long accountId, List<FormerRow> formers);
+
+    /** Returns the account that was the last to lose a credential, or 0. The account may have forgotten it since. */
+    long formerOwner(String digest);
+
+    /** Returns some of the accounts whose deletion is due, or that have an expired former address. */
+    List<Long> withExpiries(long nowMs, int idsMax);
+
+    /** Removes all credentials, tokens, guesses, codes and numbers, and records that the store must erase the owner. */
     void beginDeletion(long accountId);
 
     /** Keeps digests of credentials out of use, and removes the holds that have ended. */
@@ -272,13 +308,25 @@ interface AccountRows
     {
         final AccountRow row = get(id);
         final boolean isBanned = row.isBanned(nowMs);
-        final AccountState state = !row.isDeleted() ? isBanned ? AccountState.BANNED : AccountState.ACTIVE :
-            deletingSinceMs(id) != 0 ? AccountState.DELETING : AccountState.DELETED;
         final List<Credential> credentials = credentials(id);
         final boolean isVerified = credentials.stream()
             .anyMatch((it) -> it.kind() == CredentialKind.EMAIL && hasRenamesAndMail() &&
                 it.id() == verifiedCredential(id));
-        return new Account(id, row.name(), state, row.createdMs(), row.lastLoginMs(), isBanned ? row.banReason() : "",
-            isBanned ? row.banEndMs() : 0, credentials, isVerified);
+        return new Account(id, row.name(), stateOf(row, credentials, nowMs), row.createdMs(), row.lastLoginMs(),
+            isBanned ? row.banReason() : "", isBanned ? row.banEndMs() : 0, credentials, isVerified);
+    }
+
+    private AccountState stateOf(final AccountRow row, final List<Credential> credentials, final long nowMs)
+    {
+        if (row.isDeleted())
+        {
+            return deletingSinceMs(row.id()) != 0 ? AccountState.DELETING : AccountState.DELETED;
+        }
+        if (row.isBanned(nowMs))
+        {
+            return AccountState.BANNED;
+        }
+        return credentials.isEmpty() && Deletions.isClosed(this, row.id()) ?
+            AccountState.DELETING : AccountState.ACTIVE;
     }
 }

@@ -40,6 +40,14 @@ record AccountTables(Sql sql) implements AccountRows
         """
         CREATE TABLE account_events (account_id bigint NOT NULL, number bigint NOT NULL, time_ms bigint NOT NULL,
         line text NOT NULL, PRIMARY KEY (account_id, number))"""));
+    static final Schema.Step FORMERS = Schema.Step.from(Capability.ONE_BEHAVIOUR.level(), Schema.Step.of(
+        """
+        CREATE TABLE account_formers (account_id bigint NOT NULL, place integer NOT NULL, id bigint NOT NULL,
+        kind text NOT NULL, digest text NOT NULL, until_ms bigint NOT NULL, PRIMARY KEY (account_id, place))""",
+        "CREATE INDEX account_formers_by_digest ON account_formers (digest)",
+        "CREATE INDEX account_formers_by_end ON account_formers (until_ms) WHERE kind = 'EMAIL'",
+        "CREATE INDEX account_numbers_by_deletion ON account_numbers (number) WHERE name = 'DELETION_MS'"));
+
     static final Schema SCHEMA = new Schema("accounts", List.of(Schema.Step.of(
         """
         CREATE TABLE accounts (id bigint PRIMARY KEY, name text NOT NULL, name_high bigint, name_low bigint,
@@ -61,13 +69,14 @@ record AccountTables(Sql sql) implements AccountRows
         """
         CREATE TABLE account_revocations (account_id bigint PRIMARY KEY, key_epoch integer NOT NULL,
         code text NOT NULL)""",
-        "CREATE TABLE account_deletions (account_id bigint PRIMARY KEY)"), RENAMES_AND_MAIL, NUMBERS_AND_EVENTS));
+        "CREATE TABLE account_deletions (account_id bigint PRIMARY KEY)"),
+        RENAMES_AND_MAIL, NUMBERS_AND_EVENTS, FORMERS));
 
     /** Accounts that one search for bans reads. No index has the bans, so this number bounds a statement's time. */
     private static final int SCANNED_MAX = 50_000;
     private static final String HELD = "HELD";
     private static final String REVOCATIONS =
-        "SELECT r.*, a.ban_until_ms FROM account_revocations r JOIN accounts a ON a.id = r.account_id ";
+        "SELECT r.*, a.ban_until_ms, a.deleted_ms FROM account_revocations r JOIN accounts a ON a.id = r.account_id ";
 
     /** Carries the error of a statement through the rules of accounts, to {@link SqlAccounts}. */
     static final class StatementFailure extends RuntimeException
@@ -209,8 +218,54 @@ record AccountTables(Sql sql) implements AccountRows
     }
 
     @Override
+    public List<FormerRow> formers(final long accountId)
+    {
+        return !hasFormers() ? List.of() : list("SELECT * FROM account_formers WHERE account_id = ? ORDER BY place",
+            (row) -> new FormerRow(row.getLong("id"), CredentialKind.valueOf(row.getString("kind")),
+            row.getString("digest"), row.getLong("until_ms")), accountId);
+    }
+
+    @Override
+    public void setFormers(final long accountId, final List<FormerRow> formers)
+    {
+        if (hasFormers())
+        {
+            update("DELETE FROM account_formers WHERE account_id = ?", accountId);
+            for (int place = 0; place < formers.size(); place++)
+            {
+                final FormerRow it = formers.get(place);
+                update("INSERT INTO account_formers VALUES (?, ?, ?, ?, ?, ?)",
+                    accountId, place, it.id(), it.kind().name(), it.digest(), it.untilMs());
+            }
+        }
+    }
+
+    @Override
+    public long formerOwner(final String digest)
+    {
+        // A device that was never refused has the time 0, and is the latest.
+        return !hasFormers() ? 0 : number(
+            "SELECT account_id FROM account_formers WHERE digest = ? ORDER BY until_ms > 0, until_ms DESC", digest);
+    }
+
+    @Override
+    public List<Long> withExpiries(final long nowMs, final int idsMax)
+    {
+        return !hasFormers() ? List.of() : list("""
+            SELECT account_id FROM account_numbers WHERE name = 'DELETION_MS' AND number BETWEEN 1 AND ? UNION ALL
+            SELECT account_id FROM account_formers WHERE kind = 'EMAIL' AND until_ms <= ? LIMIT ?""",
+            (row) -> row.getLong(1), nowMs, nowMs, idsMax);
+    }
+
+    private boolean hasFormers()
+    {
+        return call(() -> sql.has(FORMERS));
+    }
+
+    @Override
     public void beginDeletion(final long accountId)
     {
+        setFormers(accountId, List.of());
         Stream.of(List.of("credentials", "tokens", "guesses"),
             hasRenamesAndMail() ? List.of("codes", "addresses") : List.<String>of(),
             hasNumbersAndEvents() ? List.of("numbers") : List.<String>of()).flatMap(List::stream)
@@ -453,7 +508,7 @@ record AccountTables(Sql sql) implements AccountRows
     private static Revocation revocationOf(final ResultSet row) throws SQLException
     {
         return new Revocation(row.getLong("account_id"), row.getInt("key_epoch"),
-            RefusalCode.valueOf(row.getString("code")), row.getLong("ban_until_ms"));
+            RefusalCode.valueOf(row.getString("code")), row.getLong("ban_until_ms"), row.getLong("deleted_ms") != 0);
     }
 
     private int update(final String text, final Object... values)

@@ -1,6 +1,7 @@
 package io.muster.world.account;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.node.error.CodedException;
 import io.muster.node.status.Counters;
 import io.muster.world.friend.FriendChanges;
 import io.muster.world.link.Outbox;
@@ -37,6 +38,7 @@ public final class Accounts implements AutoCloseable
     private final Deletions deletions;
     private final Renames renames;
     private final AccountEvents accountEvents;
+    private final AccountChanges changes;
     private final AccountMessages messages;
     private final AccountOperations operations;
 
@@ -68,7 +70,7 @@ public final class Accounts implements AutoCloseable
         renames = new Renames(database, outbox, clock);
         accountEvents = new AccountEvents(database, events, clock);
         final Mailer mailer = new Mailer(settings.mail, clock, counters, warnings);
-        final AccountChanges changes = new AccountChanges(
+        changes = new AccountChanges(
             database, renames, accountEvents, new ChangeNotices(mailer, settings.mail.notice(), clock), clock);
         codes = new MailedCodes(settings, database, mailer, failures, clock);
         final PasswordResets resets = new PasswordResets(codes, changes, passwords, revocations);
@@ -123,8 +125,8 @@ public final class Accounts implements AutoCloseable
     {
         database.reconnect();
         return !database.isAccepted() ? CompletableFuture.completedFuture(null) :
-            CompletableFuture.allOf(
-            revocations.sendAll(), renames.sendAll(), accountEvents.sendOrphans(), deletions.finishAll());
+            CompletableFuture.allOf(revocations.sendAll(), renames.sendAll(), accountEvents.sendOrphans(),
+            Deletions.expire(changes), deletions.finishAll());
     }
 
     /** Returns the id of the database, or 0 until it has been reached. Any thread may call this method. */

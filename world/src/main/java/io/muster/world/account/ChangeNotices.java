@@ -62,11 +62,18 @@ final class ChangeNotices
     /** The sentences contain nothing that a player has written. */
     private static List<String> sentencesOf(final AccountDifference difference)
     {
-        return difference.isDeletion() ? List.of("The account was deleted.") : Stream.of(
+        if (difference.isDeletion())
+        {
+            return List.of("The account was deleted.");
+        }
+
+        final String reset = "reset the password with this address within " + FormerCredentials.PERIOD_DAYS + " days.";
+        return difference.isClosing() ? List.of("The account was deleted. To undo that, " + reset) : Stream.of(
             Stream.of("The account has a new name.").filter((it) -> difference.isRenamed()),
             Stream.of("The password was changed.").filter((it) -> difference.hasNewPassword()),
             difference.unlinked().map((it) -> nameOf(it) + " was removed."),
-            difference.linked().map((it) -> nameOf(it) + " was added."))
+            difference.linked().map((it) -> nameOf(it) + " was added."),
+            Stream.of("You can still " + reset).filter((it) -> difference.hasNewFormerAddress()))
             .flatMap(Function.identity()).distinct().toList();
     }
 

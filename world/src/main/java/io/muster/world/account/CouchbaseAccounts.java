@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 final class CouchbaseAccounts implements AccountBackend
 {
     private static final int PENDING_PARTS = 4;
+    private static final int EXPIRING_PARTS = 4;
     /** Far longer than any request lives. */
     private static final Duration OBSTACLE_LIFETIME = Duration.ofDays(7);
 
@@ -40,6 +41,9 @@ final class CouchbaseAccounts implements AccountBackend
     final CouchbaseIds banned;
     /** The accounts with a revocation, a rename, an event or a deletion that is not finished. */
     final CouchbaseDue pending;
+
+    /** The accounts that are closed, or have a former address. */
+    final CouchbaseDue expiring;
 
     private final CouchbaseBucket bucket;
     private final CouchbaseIdentity identity;
@@ -55,6 +59,8 @@ final class CouchbaseAccounts implements AccountBackend
         banned = new CouchbaseIds(bucket, "banned", CouchbaseAccounts::partOf);
         pending = new CouchbaseDue(bucket, "pending", PENDING_PARTS, new CouchbaseDue.Indexed(AccountDocument::keyOf,
             (json) -> AccountDocument.of(json).hasPendingWork() ? 0 : Long.MAX_VALUE, new AccountDocument().toJson()));
+        expiring = new CouchbaseDue(bucket, "expiring", EXPIRING_PARTS, new CouchbaseDue.Indexed(
+            AccountDocument::keyOf, (json) -> AccountDocument.of(json).expiryMs(), new AccountDocument().toJson()));
     }
 
     /** Ids are random, so their highest bits spread them evenly and keep their order. */
@@ -116,6 +122,17 @@ final class CouchbaseAccounts implements AccountBackend
         // A claim that is made again after this commit has another CAS value, and stays.
         final Map<String, CouchbaseBucket.Versioned> dropped = new ConcurrentHashMap<>();
         beyond(before, after).forEach((key) -> preparations.add(() -> dropped.put(key, bucket.get(key))));
+        formersBeyond(after, before).forEach((key) ->
+            preparations.add(() -> bucket.copy(key, pointer, Duration.ZERO, (it) -> false)));
+        formersBeyond(before, after).forEach((key) -> preparations.add(() ->
+        {
+            // Another account may have lost the same credential later.
+            final CouchbaseBucket.Versioned found = bucket.get(key);
+            if (found.json() != null && found.json().path("account").asLong() == id)
+            {
+                dropped.put(key, found);
+            }
+        }));
         bucket.inParallel(preparations);
         if (!lost.isEmpty() || !bucket.set(AccountDocument.keyOf(id), stored.cas(), after.toJson()))
         {
@@ -128,6 +145,13 @@ final class CouchbaseAccounts implements AccountBackend
     private static Stream<String> beyond(final AccountDocument document, final AccountDocument other)
     {
         return document.claims().stream().filter(Predicate.not(other.claims()::contains));
+    }
+
+    private static Stream<String> formersBeyond(final AccountDocument document, final AccountDocument other)
+    {
+        return document.formers.stream().map(AccountRows.FormerRow::digest)
+            .filter((digest) -> other.formers.stream().noneMatch((it) -> it.digest().equals(digest)))
+            .map(AccountDocument::formerKeyOf);
     }
 
     private List<Runnable> indexEntries(final long id, final AccountDocument before, final AccountDocument after)
@@ -144,6 +168,10 @@ final class CouchbaseAccounts implements AccountBackend
         if (!before.hasPendingWork() && after.hasPendingWork())
         {
             entries.add(() -> pending.enter(id, 0));
+        }
+        if (after.expiryMs() < before.expiryMs())
+        {
+            entries.add(() -> expiring.enter(id, after.expiryMs()));
         }
         return entries;
     }

@@ -8,6 +8,7 @@ import io.muster.node.playername.CheckedName;
 import io.muster.world.link.CheckedText;
 import org.agrona.concurrent.EpochClock;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -117,12 +118,17 @@ final class Logins
             if (found == null)
             {
                 AccountRefusal.require(request.mayCreate(), RefusalCode.ACCOUNT_UNKNOWN);
+                if (FormerCredentials.refuse(rows, proof.key(), clock.time()))
+                {
+                    return Optional.<AcceptedLogin>empty();
+                }
                 requireChecked(isNameChecked);
             }
             final AcceptedLogin login = found == null ? create(rows, request, proof.key(), "") :
                 tokens.issue(rows, lockAgain(rows, found, proof.key()), request.call());
-            return proof.isStaleFor(rows, login.account(), clock.time()) ? login.asStale() : login;
-        });
+            return Optional.of(proof.isStaleFor(rows, login.account(), clock.time()) ? login.asStale() : login);
+        }).thenApply((login) -> login.orElseThrow(() -> new AccountRefusal(
+            RefusalCode.TOKEN_EXPIRED, 0, "a new password has unlinked this device; log in with the password")));
     }
 
     private CompletableFuture<AcceptedLogin> logInByReset(final LoginRequest request)

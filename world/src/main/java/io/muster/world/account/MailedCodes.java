@@ -70,7 +70,7 @@ final class MailedCodes implements AutoCloseable
             final AccountRow account = authorize.apply(rows.lock(call.accountId()));
             final Credential email = emailOf(rows, account);
             return rows.verifiedCredential(account.id()) == email.id() ? Optional.<Mail>empty() :
-                issue(rows, account, call, VERIFY);
+                issue(rows, new AccountRows.LinkedAccount(account, email.id()), email.subject(), call, VERIFY);
         }).thenAccept(this::send);
     }
 
@@ -84,10 +84,17 @@ final class MailedCodes implements AutoCloseable
         admit(call);
         database.write((rows) ->
         {
-            final AccountRows.LinkedAccount found = rows.find(key);
-            final AccountRow account = found == null ? null : rows.lock(found.account().id());
-            return account == null || !emailOf(rows, account).subject().equals(key.subject()) ?
-                Optional.<Mail>empty() : issue(rows, account, call, RESET);
+            final AccountRows.LinkedAccount found = FormerCredentials.resetBy(rows, key, clock.time());
+            if (found == null || Mailer.deliverable(key.subject()).isEmpty())
+            {
+                return Optional.<Mail>empty();
+            }
+
+            // The address may have moved while the transaction waited for the lock.
+            final long id = rows.lock(found.account().id()).id();
+            return Optional.ofNullable(FormerCredentials.resetBy(rows, key, clock.time()))
+                .filter((locked) -> locked.account().id() == id)
+                .flatMap((locked) -> issue(rows, locked, key.subject(), call, RESET));
         }).thenAccept(this::send);
     }
 
@@ -105,19 +112,25 @@ final class MailedCodes implements AutoCloseable
         AccountRefusal.require(mailer.isOn(), RefusalCode.MAIL_UNAVAILABLE);
     }
 
-    /** Returns no mail for the repeat of a call. */
-    private Optional<Mail> issue(final AccountRows rows, final AccountRow account, final Caller call, final String use)
+    /** Returns no mail for the repeat of a call. Mails to a thief do not count for the limit of a former address. */
+    private Optional<Mail> issue(
+        final AccountRows rows,
+        final AccountRows.LinkedAccount linked,
+        final String address,
+        final Caller call,
+        final String use)
     {
         final long nowMs = clock.time();
-        final Credential email = emailOf(rows, account);
+        final AccountRow account = linked.account();
         final List<AccountRows.CodeRow> codes = new ArrayList<>(rows.codes(account.id()));
         if (codes.stream().anyMatch((it) -> it.call() == Digests.of(call)))
         {
             return Optional.empty();
         }
         codes.removeIf((it) -> it.sentMs() <= nowMs - HOUR_MS && it.expiresMs() <= nowMs);
-        final List<Long> recentMs =
-            codes.stream().map(AccountRows.CodeRow::sentMs).filter((sentMs) -> sentMs > nowMs - HOUR_MS).toList();
+        final List<Long> recentMs = codes.stream()
+            .filter((it) -> !linked.isFormer() || it.credentialId() == linked.credentialId())
+            .map(AccountRows.CodeRow::sentMs).filter((sentMs) -> sentMs > nowMs - HOUR_MS).toList();
         if (recentMs.size() >= HOURLY_MAX || !mailer.admits())
         {
             throw new AccountRefusal(RefusalCode.MAILS_TOO_MANY,
@@ -125,9 +138,9 @@ final class MailedCodes implements AutoCloseable
         }
         final String code = Logins.randomWord(CODE_LENGTH).toUpperCase(Locale.ROOT);
         codes.add(new AccountRows.CodeRow(
-            Digests.of(call), hashOf(use, code), email.id(), account.keyEpoch(), nowMs, nowMs + lifetimeMs));
+            Digests.of(call), hashOf(use, code), linked.credentialId(), account.keyEpoch(), nowMs, nowMs + lifetimeMs));
         rows.setCodes(account.id(), codes);
-        return Optional.of(new Mail(Mailer.deliverable(email.subject()).orElseThrow(), texts.get(use)
+        return Optional.of(new Mail(Mailer.deliverable(address).orElseThrow(), texts.get(use)
             .with(code.substring(0, CODE_LENGTH / 2) + "-" + code.substring(CODE_LENGTH / 2), lifetimeMs),
             nowMs + lifetimeMs));
     }
@@ -148,11 +161,13 @@ final class MailedCodes implements AutoCloseable
     void verify(final AccountRows rows, final AccountRow account, final Caller call, final String code)
     {
         requireOn();
-        final long credentialId = emailOf(rows, account).id();
+        final Credential email = emailOf(rows, account);
+        final long credentialId = email.id();
         if (rows.verifiedCredential(account.id()) != credentialId)
         {
             requireValid(rows, new AccountRows.LinkedAccount(account, credentialId), call, VERIFY, code);
             rows.verify(account.id(), credentialId, clock.time());
+            FormerCredentials.onProven(rows, account.id(), CredentialKey.ofEmail(email.subject()));
         }
     }
 
@@ -163,7 +178,10 @@ final class MailedCodes implements AutoCloseable
         requireValid(rows, linked, call, RESET, code);
     }
 
-    /** A new password and a logout everywhere raise the key epoch, and so end all codes, also the one just used. */
+    /**
+     * A new password and a logout everywhere raise the key epoch, and so end all codes, also the one just used. A thief
+     * can do both, so the codes of a former address end only with that address.
+     */
     private void requireValid(
         final AccountRows rows,
         final AccountRows.LinkedAccount linked,
@@ -176,7 +194,7 @@ final class MailedCodes implements AutoCloseable
         // An unknown address costs the same read.
         if (rows.codes(linked == null ? 0 : linked.account().id()).stream().noneMatch((it) ->
             MessageDigest.isEqual(it.hash(), hash) && it.credentialId() == linked.credentialId() &&
-            it.keyEpoch() == linked.account().keyEpoch() && clock.time() < it.expiresMs()))
+            (linked.isFormer() || it.keyEpoch() == linked.account().keyEpoch()) && clock.time() < it.expiresMs()))
         {
             failures.count(call, Digests.of(hash));
             throw new AccountRefusal(RefusalCode.MAIL_CODE_WRONG);

@@ -6,6 +6,7 @@ import io.muster.world.link.Caller;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -36,8 +37,9 @@ record PasswordResets(MailedCodes codes, AccountChanges changes, Passwords passw
             {
                 final long id = linked.account().id();
                 return passwords.hashNew(request.call(), password)
+                    .thenCompose((hash) -> free(linked, key).thenApply((ignored) -> hash))
                     .thenCompose((hash) -> changes.apply(id, AccountChanges.BY_PLAYER, (rows, account) ->
-                        replace(rows, checked(rows, key, request.call(), code), digest, hash)))
+                        replace(rows, checked(rows, key, request.call(), code), key, digest, hash)))
                     .thenApply((account) ->
                     {
                         revocations.send(id);
@@ -50,7 +52,7 @@ record PasswordResets(MailedCodes codes, AccountChanges changes, Passwords passw
     private AccountRows.LinkedAccount checked(
         final AccountRows rows, final CredentialKey key, final Caller call, final String code)
     {
-        final AccountRows.LinkedAccount linked = rows.find(key);
+        final AccountRows.LinkedAccount linked = FormerCredentials.resetBy(rows, key, changes.clock().time());
         if (linked == null || linked.account().lastCall() != digestOf(call, code))
         {
             codes.requireReset(rows, linked, call, code);
@@ -59,17 +61,43 @@ record PasswordResets(MailedCodes codes, AccountChanges changes, Passwords passw
         return linked;
     }
 
+    /**
+     * Takes a former address from another account that has linked it without a proof, as a thief could in order to
+     * block the recovery. That account may be the player's own, so it keeps a way in.
+     */
+    private CompletableFuture<?> free(final AccountRows.LinkedAccount linked, final CredentialKey key)
+    {
+        return changes.database().read((rows) -> linked.isFormer() ? rows.find(key) : null).thenCompose((holder) ->
+            holder == null || holder.account().id() == linked.account().id() ? CompletableFuture.completedFuture(null) :
+            changes.applyToAny(holder.account().id(), AccountChanges.BY_PLAYER, (rows, account) ->
+            {
+                final List<Long> ids = rows.credentials(account.id()).stream().map(Credential::id).toList();
+                if (ids.equals(List.of(holder.credentialId())))
+                {
+                    rows.link(account.id(), CredentialKey.ofName(account.id()), changes.clock().time());
+                }
+                if (ids.contains(holder.credentialId()))
+                {
+                    rows.unlink(account.id(), holder.credentialId());
+                }
+            }));
+    }
+
     private void replace(
-        final AccountRows rows, final AccountRows.LinkedAccount linked, final long digest, final String hash)
+        final AccountRows rows,
+        final AccountRows.LinkedAccount linked,
+        final CredentialKey key,
+        final long digest,
+        final String hash)
     {
         final AccountRow account = linked.account();
         if (account.lastCall() != digest)
         {
             final long nowMs = changes.clock().time();
             rows.set(account.id(), "password", hash, "last_call", digest);
-            Recovery.byMail(rows, account.id(), linked.credentialId());
+            Recovery.byMail(rows, account.id(), key, nowMs);
+            Deletions.reopen(rows, account.id());
             rows.forgetGuesses(account.id());
-            rows.verify(account.id(), linked.credentialId(), nowMs);
             Revocations.record(rows, account, RefusalCode.ACCOUNT_LOGGED_OUT, nowMs);
         }
     }

@@ -21,25 +21,54 @@ final class Recovery
     {
         remove(rows, id, (it) -> it.kind() != CredentialKind.NAME);
         rows.setNumbers(id, Map.of(AccountNumber.FORMER_ADDRESS_MS, 0L));
+        FormerCredentials.forget(rows, id, AccountRows.FormerRow::isAddress);
     }
 
     /**
-     * Removes all devices, and the external logins that came after the address was proven. Earlier ones stay, since
-     * many players have no other login on their platform.
+     * Makes an address the verified one of the account, in place of any other. Removes all devices, and the external
+     * logins that came after the address was proven. Earlier ones stay, since many players have no other login on their
+     * platform.
      */
-    static void byMail(final AccountRows rows, final long id, final long addressId)
+    static void byMail(final AccountRows rows, final long id, final CredentialKey key, final long nowMs)
     {
-        final long sinceMs =
-            sinceMs(rows, id, rows.credentials(id).stream().filter((it) -> it.id() == addressId).findFirst().get());
+        final AccountRows.LinkedAccount linked = rows.find(key);
+        if (linked == null)
+        {
+            // The deletion of a muted account has held the address, which must not keep it from that same account.
+            rows.addCredential(
+                id, new AccountRows.CredentialRow(AccountRows.RANDOM.nextLong(1, AccountRows.ID_BOUND), key, nowMs));
+        }
+        else if (linked.account().id() != id)
+        {
+            throw AccountRefusal.overtaken();
+        }
 
-        remove(rows, id, (it) -> it.kind() == CredentialKind.DEVICE || !it.usesPassword() && it.createdMs() >= sinceMs);
+        final Credential address = rows.credentials(id).stream()
+            .filter((it) -> it.kind() == CredentialKind.EMAIL && it.subject().equals(key.subject())).findFirst().get();
+        final long sinceMs = sinceMs(rows, id, address);
+        remove(rows, id, (it) -> switch (it.kind())
+        {
+            case DEVICE -> true;
+            case EMAIL -> it.id() != address.id();
+            case NAME -> false;
+            default -> it.createdMs() >= sinceMs;
+        });
+        rows.verify(id, address.id(), nowMs);
+        FormerCredentials.onProven(rows, id, key);
     }
 
-    /** Keeps the time of an address, since a thief could link it again to make his own logins earlier ones. */
-    static void beforeUnlink(final AccountRows rows, final long id, final long credentialId)
+    /**
+     * Keeps an address that the player removes. Its time stays too, since a thief could link the address again to make
+     * his own logins earlier ones.
+     */
+    static void beforeUnlink(final AccountRows rows, final long id, final long credentialId, final long nowMs)
     {
         rows.credentials(id).stream().filter((it) -> it.id() == credentialId && it.kind() == CredentialKind.EMAIL)
-            .forEach((it) -> rows.setNumbers(id, Map.of(AccountNumber.FORMER_ADDRESS_MS, sinceMs(rows, id, it))));
+            .forEach((it) ->
+            {
+                rows.setNumbers(id, Map.of(AccountNumber.FORMER_ADDRESS_MS, sinceMs(rows, id, it)));
+                FormerCredentials.keepAddress(rows, id, credentialId, nowMs);
+            });
     }
 
     private static long sinceMs(final AccountRows rows, final long id, final Credential address)
@@ -60,6 +89,10 @@ final class Recovery
 
     private static void remove(final AccountRows rows, final long id, final Predicate<Credential> isRemoved)
     {
-        rows.credentials(id).stream().filter(isRemoved).forEach((it) -> rows.unlink(id, it.id()));
+        rows.credentials(id).stream().filter(isRemoved).forEach((it) ->
+        {
+            FormerCredentials.keepDevice(rows, id, it.id());
+            rows.unlink(id, it.id());
+        });
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.world.account;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RevokeAccountEncoder;
@@ -106,6 +107,7 @@ final class Revocations
         private final int keyEpoch;
         private final RefusalCode code;
         private final long banUntilMs;
+        private final boolean isClosed;
         private final long commandId;
 
         private volatile boolean isEncoded;
@@ -114,7 +116,8 @@ final class Revocations
         {
             accountId = row.accountId();
             keyEpoch = row.keyEpoch();
-            code = row.code();
+            isClosed = row.code() == RefusalCode.OWNER_DELETED && !row.isDeleted();
+            code = isClosed ? RefusalCode.ACCOUNT_LOGGED_OUT : row.code();
             banUntilMs = row.banUntilMs();
             commandId = Digests.of(accountId, keyEpoch) >>> 1;
         }
@@ -124,7 +127,8 @@ final class Revocations
         {
             isEncoded = true;
             return new RevokeAccountEncoder().wrapAndApplyHeader(buffer, 0, header).commandId(commandId)
-                .accountId(accountId).keyEpoch(keyEpoch).code(code).banUntilMs(banUntilMs).limit();
+                .accountId(accountId).keyEpoch(keyEpoch).code(code).banUntilMs(banUntilMs)
+                .isClosed(isClosed ? BooleanType.TRUE : BooleanType.FALSE).limit();
         }
     }
 }

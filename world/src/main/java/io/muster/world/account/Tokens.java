@@ -66,6 +66,7 @@ final class Tokens
             AccountRefusal.require(account == null || !account.isDeleted(), RefusalCode.OWNER_DELETED);
             final long nowMs = clock.time();
             final AccountRows.TokenRow row = rows.token(accountId, Digests.sha256(token));
+            AccountRefusal.require(row != null || !Deletions.isClosed(rows, accountId), RefusalCode.OWNER_DELETED);
             AccountRefusal.require(row != null && row.expiresMs() > nowMs, RefusalCode.TOKEN_EXPIRED);
             // A ban also revokes the token, but the player must learn the reason.
             account.requireActive(nowMs);

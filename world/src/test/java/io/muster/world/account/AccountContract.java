@@ -131,9 +131,9 @@ abstract class AccountContract
         final Answer ada = expect(NONE, world.signUp("Ada"));
         final Answer bob = expect(NONE, world.signUp("Bob"));
         final AccountErasures erasures = new AccountErasures(world.erasures, System.err::println);
-        erasures.add(new AccountErasure(1, ada.accountId(), 3, 0, false, true, 0, List.of()));
-        erasures.add(new AccountErasure(2, bob.accountId(), 1, 0, true, false, 0, List.of()));
-        erasures.add(new AccountErasure(3, 77, 1, 0, true, false, 0, List.of()));
+        erasures.add(new AccountErasure(1, ada.accountId(), 3, 0, false, false, true, 0, List.of()));
+        erasures.add(new AccountErasure(2, bob.accountId(), 1, 0, true, false, false, 0, List.of()));
+        erasures.add(new AccountErasure(3, 77, 1, 0, true, false, false, 0, List.of()));
 
         node.close();
         node = world.start();
@@ -875,7 +875,80 @@ abstract class AccountContract
 
         expect(NONE, world.reset("ada@example.org", mailedCode(1), NEW_PASSWORD));
 
-        assertNotEquals(guest.accountId(), expect(NONE, world.device("phone", "Eve")).accountId());
+        expect(TOKEN_EXPIRED, world.token(guest));
+        expect(TOKEN_EXPIRED, world.device("phone", "Eve"));
+        assertEquals(1, world.count("accounts"));
+        assertNotEquals(guest.accountId(), expect(NONE, world.device("another secret", "Eve")).accountId());
+    }
+
+    @Test
+    void shouldUndoTheDeletionOfAPlayerByItsAddress()
+    {
+        final Answer ada = deleteVerifiedAccount();
+        world.nowMs.addAndGet(FormerCredentials.PERIOD_MS - 1);
+        node.sweep();
+        expect(RefusalCode.MAIL_SENT, world.forgot("ada@example.org"));
+
+        assertEquals(ada.accountId(),
+            expect(NONE, world.reset("ada@example.org", mailedCode(2), NEW_PASSWORD)).accountId());
+
+        world.nowMs.addAndGet(FormerCredentials.PERIOD_MS);
+        final Account account = node.sweep().accounts.operations().describe(ada.accountId()).join();
+        assertEquals(List.of("Ada", AccountState.ACTIVE), List.of(account.name(), account.state()));
+        assertEquals(NONE, world.store.read(ada.accountId(), 0, null).join().code());
+        expect(NONE, world.login(EMAIL, false, "", "ada@example.org", NEW_PASSWORD));
+    }
+
+    @Test
+    void shouldEraseAClosedAccountAfterThePeriod()
+    {
+        final Answer ada = deleteVerifiedAccount();
+        assertNotEquals(ada.accountId(), expect(NONE, world.device("phone", "Bob")).accountId());
+
+        world.nowMs.addAndGet(FormerCredentials.PERIOD_MS);
+
+        Await.until(60, () -> "the erasure", () ->
+            node.sweep().accounts.operations().describe(ada.accountId()).join().state() == AccountState.DELETED);
+        assertEquals(OWNER_DELETED, world.store.read(ada.accountId(), 0, null).join().code());
+        assertFalse(world.dump().contains(CredentialKey.ofEmail("ada@example.org").digest()));
+        Await.until(60, () -> "the last revocation",
+            () -> node.sweep().revocations.stream().anyMatch((it) -> it.code() == OWNER_DELETED));
+        expect(NONE, world.signUp("Ada"));
+    }
+
+    @Test
+    void shouldStoreNoFormerCredentialWhileThePreviousReleaseMayRun()
+    {
+        world.close();
+        world = newFixture();
+        world.level = ClusterRules.LEVEL_MIN;
+        node = world.start("mail.url", "print");
+        expect(NONE, world.link(expect(NONE, world.device("phone", "Ada")), EMAIL, "ada@example.org", PASSWORD));
+        expect(RefusalCode.MAIL_SENT, world.forgot("ada@example.org"));
+        final Answer ada = expect(NONE, world.reset("ada@example.org", mailedCode(1), NEW_PASSWORD));
+
+        expect(NONE, world.device("phone", "Bob"));
+        expect(NONE, world.delete(ada));
+
+        assertEquals("", node.accounts.operations().describe(ada.accountId()).join().name());
+    }
+
+    private Answer deleteVerifiedAccount()
+    {
+        node = world.start("mail.url", "print");
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        expect(NONE, world.link(ada, EMAIL, "ada@example.org", PASSWORD));
+        expect(NONE, world.verify(ada, null));
+        expect(NONE, world.verify(ada, mailedCode(1)));
+
+        assertEquals(List.of(), expect(NONE, world.delete(ada)).credentials());
+
+        assertRevoked(ada, 1, ACCOUNT_LOGGED_OUT, node.revocation());
+        expect(OWNER_DELETED, world.token(ada));
+        assertEquals(AccountState.DELETING, operator.describe(ada.accountId()).join().state());
+        assertFalse(world.dump().matches("(?s).*(example|argon2).*"), world::dump);
+        assertTrue(world.dump().contains(CredentialKey.ofEmail("ada@example.org").digest()));
+        return ada;
     }
 
     @Test

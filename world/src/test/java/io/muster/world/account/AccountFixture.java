@@ -9,6 +9,7 @@ import io.muster.codecs.DescribeAccountEncoder;
 import io.muster.codecs.EndTokenEncoder;
 import io.muster.codecs.LinkCredentialEncoder;
 import io.muster.codecs.LogOutEverywhereEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RenameAccountEncoder;
 import io.muster.codecs.ResetStep;
 import io.muster.codecs.UnlinkCredentialEncoder;
@@ -49,6 +50,8 @@ class AccountFixture implements AutoCloseable
     /** The network of the following messages. */
     long network = LOOPBACK;
 
+    /** The feature level of the following nodes. */
+    int level = MessageHeaderEncoder.SCHEMA_VERSION;
     private long lastId;
 
     /** @param database the settings that name the database. */
@@ -72,6 +75,7 @@ class AccountFixture implements AutoCloseable
             values.put((settings[i].startsWith("mail.") ? "" : "accounts.") + settings[i], settings[i + 1]);
         }
         final AccountNode node = new AccountNode(values, store, nowMs::get);
+        node.level = level;
         nodes.add(node);
         return node.sweep();
     }
@@ -95,7 +99,8 @@ class AccountFixture implements AutoCloseable
     String dump()
     {
         final StringBuilder text = new StringBuilder();
-        for (final String table : List.of("accounts", "account_credentials", "account_tokens", "account_guesses"))
+        for (final String table :
+            List.of("accounts", "account_credentials", "account_formers", "account_tokens", "account_guesses"))
         {
             sql((sql) -> sql.list("SELECT * FROM " + table, (row) ->
             {

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import static io.muster.codecs.CredentialKind.DEVICE;
+import static io.muster.codecs.CredentialKind.EMAIL;
 import static io.muster.codecs.RefusalCode.NONE;
 import static io.muster.world.account.AccountFixture.PASSWORD;
 import static io.muster.world.account.AccountFixture.secretOf;
@@ -49,7 +50,7 @@ class ErasuresTest
     void start()
     {
         world = new AccountFixture(AccountFixture.sqlite(directory));
-        node = world.start();
+        node = world.start("mail.url", "print");
     }
 
     @AfterEach
@@ -147,6 +148,44 @@ class ErasuresTest
         ask(NONE, world.device("pardoned", "Dan"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void shouldKeepTheDeletionOfAPlayerUnlessItWasUndone(final boolean isUndone) throws Exception
+    {
+        final Answer ada = ask(NONE, world.signUp("Ada"));
+        linkVerified(ada, "ada@example.org", 1);
+        backUp();
+        ask(NONE, world.delete(ada));
+        if (isUndone)
+        {
+            reset("ada@example.org", 2);
+        }
+
+        restore();
+
+        ask(isUndone ? RefusalCode.TOKEN_EXPIRED : RefusalCode.OWNER_DELETED, world.token(ada));
+        world.nowMs.addAndGet(FormerCredentials.PERIOD_MS);
+        assertEquals(isUndone ? AccountState.ACTIVE : AccountState.DELETED,
+            node.sweep().sweep().accounts.operations().describe(ada.accountId()).join().state());
+    }
+
+    @Test
+    void shouldKeepTheFormerAddressOfTheOwnerAndNotReviveThatOfAThief() throws Exception
+    {
+        final Answer ada = ask(NONE, world.device("phone", "Ada"));
+        ask(NONE, world.unlink(ada, linkVerified(ada, "ada@example.org", 1)));
+        final Credential thiefs = linkVerified(ada, "eve@example.org", 2);
+        backUp();
+        ask(NONE, world.unlink(ada, thiefs));
+        reset("ada@example.org", 3);
+
+        restore();
+
+        assertEquals(1, world.count("account_formers WHERE kind = 'EMAIL'"));
+        ask(RefusalCode.TOKEN_EXPIRED, world.device("phone", ""));
+        assertEquals(ada.accountId(), reset("ada@example.org", 1).accountId());
+    }
+
     @Test
     void shouldUndoAPeriodAlsoInLaterRestores() throws Exception
     {
@@ -216,6 +255,20 @@ class ErasuresTest
         assertEquals(before, ids.stream().map((id) -> operator().describe(id).join()).toList());
     }
 
+    private Credential linkVerified(final Answer login, final String address, final int mailNumber)
+    {
+        ask(NONE, world.link(login, EMAIL, address, PASSWORD));
+        ask(NONE, world.verify(login, null));
+        return ask(NONE, world.verify(login, node.mailedCode(mailNumber))).credentials().stream()
+            .filter((it) -> it.kind() == EMAIL).findFirst().orElseThrow();
+    }
+
+    private Answer reset(final String address, final int mailNumber)
+    {
+        ask(RefusalCode.MAIL_SENT, world.forgot(address));
+        return ask(NONE, world.reset(address, node.mailedCode(mailNumber), NEW_PASSWORD));
+    }
+
     private void backUp() throws SQLException
     {
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("accounts.db")))
@@ -229,7 +282,7 @@ class ErasuresTest
         world.stopNodes();
         Files.deleteIfExists(directory.resolve("accounts.db-wal"));
         Files.copy(directory.resolve("copy.db"), directory.resolve("accounts.db"), StandardCopyOption.REPLACE_EXISTING);
-        node = world.start();
+        node = world.start("mail.url", "print");
     }
 
     private AccountOperations operator()

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static io.muster.codecs.CredentialKind.DEVICE;
 import static io.muster.codecs.CredentialKind.EMAIL;
@@ -40,12 +41,15 @@ import static io.muster.world.account.AccountFixture.secretOf;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Each way into an account against each way of recovery, as in the table of the reference. */
 class RecoveryTest
 {
     private static final String ADA = "ada@example.org";
+    private static final String OLD = "ada@old.example.org";
+    private static final String EVE = "eve@example.org";
     private static final String SECRET = "a shared secret of more than 32 bytes";
     private static final String NEW_PASSWORD = "another long password";
 
@@ -73,18 +77,19 @@ class RecoveryTest
 
     @ParameterizedTest
     @CsvSource({
-        "logout,          password address own-device other-device early-link late-link",
-        "password change, address own-device early-link late-link",
-        "mailed reset,    address early-link",
+        "logout,          password address own-device other-device early-link late-link former-address",
+        "password change, address own-device early-link late-link former-address",
+        "mailed reset,    address early-link former-address",
+        "former address,  early-link former-address",
         "operator,        ''",
-        "operator keeps,  address own-device other-device early-link late-link" })
+        "operator keeps,  address own-device other-device early-link late-link former-address" })
     void shouldLeaveOnlySomeWaysIn(final String recovery, final String expected) throws JOSEException
     {
         final Answer ada = expect(NONE, world.device("phone", "Ada"));
-        expect(NONE, world.link(ada, EMAIL, ADA, PASSWORD));
         final String usedJwt = jwt("early", true);
         expect(NONE, world.link(ada, JWT, "", usedJwt));
-        verify(ada);
+        replaceAddress(ada, OLD);
+        replaceAddress(ada, ADA);
         expect(NONE, world.link(ada, DEVICE, "", secretOf("thief")));
         expect(NONE, world.link(ada, JWT, "", jwt("late", true)));
         final String unusedJwt = jwt("early", true);
@@ -96,6 +101,7 @@ class RecoveryTest
             case "logout" -> expect(NONE, world.logOutEverywhere(ada));
             case "password change" -> expect(NONE, world.changePassword(ada, PASSWORD, NEW_PASSWORD));
             case "mailed reset" -> expect(NONE, world.reset(ADA, askForReset(), NEW_PASSWORD));
+            case "former address" -> expect(NONE, world.reset(OLD, askForReset(OLD), NEW_PASSWORD));
             default -> node.accounts.operations()
                 .setPassword(ada.accountId(), NEW_PASSWORD, recovery.endsWith("keeps")).join();
         }
@@ -112,8 +118,161 @@ class RecoveryTest
         ways.put("other-device", world.login(DEVICE, false, "", "", secretOf("thief")));
         ways.put("early-link", loginBy(jwt("early", true)));
         ways.put("late-link", loginBy(jwt("late", true)));
-        assertEquals(expected, ways.keySet().stream().filter((it) -> node.ask(ways.get(it)).code() == NONE)
-            .collect(Collectors.joining(" ")));
+        final String open = ways.keySet().stream().filter((it) -> node.ask(ways.get(it)).code() == NONE)
+            .collect(Collectors.joining(" "));
+        pass(3_600);
+        assertEquals(expected, open + (getsReset(OLD) ? " former-address" : ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { true, false })
+    void shouldEndTheLaterAddressesOfAThiefButNotTheEarlierOneOfTheOwner(final boolean isByReset)
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        List.of(OLD, ADA, EVE, "eve@later.example.org").forEach((it) -> replaceAddress(ada, it));
+        pass(3_600);
+        final String thiefsCode = askForReset(EVE);
+
+        if (isByReset)
+        {
+            expect(NONE, world.reset(ADA, askForReset(), NEW_PASSWORD));
+        }
+        else
+        {
+            replaceAddress(ada, ADA);
+        }
+
+        expect(RefusalCode.MAIL_CODE_WRONG, world.reset(EVE, thiefsCode, PASSWORD));
+        assertEquals(
+            List.of(OLD, ADA), Stream.of(OLD, ADA, EVE, "eve@later.example.org").filter(this::getsReset).toList());
+    }
+
+    @Test
+    void shouldLetNoThiefBlockTheResetByAFormerAddress()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        replaceAddress(ada, ADA);
+        for (int i = 0; i <= FormerCredentials.KEPT_MAX; i++)
+        {
+            pass(3_600);
+            replaceAddress(ada, i + EVE);
+        }
+        final long decoy = expect(NONE, world.login(EMAIL, true, "Decoy", ADA, PASSWORD)).accountId();
+        IntStream.range(1, MailedCodes.HOURLY_MAX).forEach((i) -> askForReset(FormerCredentials.KEPT_MAX + EVE));
+        final String code = askForReset();
+        expect(NONE, world.changePassword(ada, PASSWORD, "the password of the thief"));
+
+        assertEquals(ada.accountId(), expect(NONE, world.reset(ADA, code, NEW_PASSWORD)).accountId());
+
+        assertEquals(ada.accountId(), expect(NONE, world.login(EMAIL, false, "", ADA, NEW_PASSWORD)).accountId());
+        assertEquals(decoy, expect(NONE, world.password("Decoy", PASSWORD)).accountId());
+        expect(RefusalCode.MAIL_CODE_WRONG, world.reset(ADA, code, PASSWORD));
+    }
+
+    @Test
+    void shouldResetTheAccountToWhichAnAddressHasMovedWithAProof()
+    {
+        final Answer first = expect(NONE, world.device("phone", "Ada"));
+        final Answer second = expect(NONE, world.device("tablet", "Bob"));
+        List.of(ADA, OLD).forEach((it) -> replaceAddress(first, it));
+        replaceAddress(second, ADA);
+
+        assertEquals(second.accountId(), expect(NONE, world.reset(ADA, askForReset(), NEW_PASSWORD)).accountId());
+    }
+
+    @Test
+    void shouldKeepOnlyAVerifiedAddressAndOnlyForThePeriod()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        expect(NONE, world.link(ada, EMAIL, OLD, PASSWORD));
+        List.of(ADA, EVE).forEach((it) -> replaceAddress(ada, it));
+        world.nowMs.addAndGet(FormerCredentials.PERIOD_MS - 2_000);
+        assertFalse(getsReset(OLD));
+        final String code = askForReset();
+
+        pass(1);
+
+        expect(RefusalCode.MAIL_CODE_WRONG, world.reset(ADA, code, NEW_PASSWORD));
+        assertFalse(getsReset(ADA));
+        node.sweep();
+        assertEquals(0, world.count("account_formers"));
+    }
+
+    @Test
+    void shouldUndoTheDeletionByAThiefWhoHasRemovedTheAddress()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        replaceAddress(ada, ADA);
+        unlinkAddress(ada);
+        expect(NONE, world.delete(ada));
+
+        assertEquals(ada.accountId(), expect(NONE, world.reset(ADA, askForReset(), NEW_PASSWORD)).accountId());
+
+        expect(TOKEN_EXPIRED, world.device("phone", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { true, false })
+    void shouldLetAnOperatorFinishOrUndoTheDeletionOfAPlayer(final boolean isUndone)
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        replaceAddress(ada, ADA);
+        expect(NONE, world.delete(ada));
+        assertTrue(node.warnings.getLast().contains("To undo that, reset the password"), node.warnings::toString);
+        final AccountOperations operator = node.accounts.operations();
+
+        (isUndone ? operator.setPassword(ada.accountId(), NEW_PASSWORD) : operator.delete(ada.accountId())).join();
+
+        assertFalse(getsReset(ADA));
+        world.nowMs.addAndGet(FormerCredentials.PERIOD_MS);
+        node.sweep();
+        expect(isUndone ? NONE : RefusalCode.CREDENTIAL_WRONG, world.password("Ada", NEW_PASSWORD));
+    }
+
+    @Test
+    void shouldUndoTheDeletionOfAMutedAccountAndStillHoldItsDevice()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        replaceAddress(ada, ADA);
+        expect(NONE, AccountContract.muted(AccountRow.FOREVER, world.delete(ada)));
+        expect(RefusalCode.ACCOUNT_BANNED, world.device("phone", ""));
+
+        assertEquals(ada.accountId(), expect(NONE, world.reset(ADA, askForReset(), NEW_PASSWORD)).accountId());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { true, false })
+    void shouldFreeAnUnlinkedDeviceOnlyIfNobodyLogsInAfterItsRefusal(final boolean logsIn)
+    {
+        final long id = expect(NONE, world.device("phone", "Ada")).accountId();
+        node.accounts.operations().setPassword(id, NEW_PASSWORD).join();
+        world.nowMs.addAndGet(10 * FormerCredentials.PERIOD_MS);
+        expect(TOKEN_EXPIRED, world.device("phone", ""));
+        world.nowMs.addAndGet(FormerCredentials.PERIOD_MS - 1);
+        expect(TOKEN_EXPIRED, world.device("phone", ""));
+        if (logsIn)
+        {
+            expect(NONE, world.password("Ada", NEW_PASSWORD));
+        }
+
+        pass(1);
+
+        assertNotEquals(id, expect(logsIn ? TOKEN_EXPIRED : NONE, world.device("phone", "")).accountId());
+    }
+
+    @Test
+    void shouldLetTheOwnerLinkAnUnlinkedDeviceAgainAndHandItOver()
+    {
+        final long id = expect(NONE, world.device("phone", "Ada")).accountId();
+        node.accounts.operations().setPassword(id, NEW_PASSWORD).join();
+        final Answer ada = expect(NONE, world.password("Ada", NEW_PASSWORD));
+
+        final Credential device = expect(NONE, world.link(ada, DEVICE, "", secretOf("phone"))).credentials().stream()
+            .filter((it) -> it.kind() == DEVICE).findFirst().orElseThrow();
+
+        assertEquals(id, expect(NONE, world.device("phone", "")).accountId());
+        expect(NONE, world.unlink(ada, device));
+        assertNotEquals(id, expect(NONE, world.device("phone", "")).accountId());
     }
 
     @Test
@@ -216,17 +375,26 @@ class RecoveryTest
         final List<String> notices = node.warnings.stream().filter((it) -> it.contains("was changed:")).toList();
         assertEquals(ChangeNotices.HOURLY_MAX + 1, notices.size());
         assertTrue(notices.getFirst().matches("mail to " + ADA + ".*A device was added.*"), notices::toString);
-        assertTrue(notices.getLast().matches("mail to " + ADA + ".*address was removed.*"), notices::toString);
+        assertTrue(notices.getLast().matches("mail to " + ADA + ".*was removed.*within 7 days.*"), notices::toString);
         assertTrue(notices.getLast().contains("The id of the account is " + ada.accountId()), notices::toString);
     }
 
-    @Test
-    void shouldLeaveTheAddressOfADeletedAccountInNoFile()
+    @ParameterizedTest
+    @ValueSource(booleans = { true, false })
+    void shouldLeaveTheAddressOfADeletedAccountInNoFile(final boolean isByPlayer)
     {
         final Answer ada = expect(NONE, world.login(EMAIL, true, "Ada", ADA, PASSWORD));
+        verify(ada);
         assertTrue(hasInFiles(ADA));
 
-        node.accounts.operations().delete(ada.accountId()).join();
+        if (isByPlayer)
+        {
+            expect(NONE, world.delete(ada));
+        }
+        else
+        {
+            node.accounts.operations().delete(ada.accountId()).join();
+        }
 
         Await.until(60, () -> "a clean file", () -> node.sweep() != null && !hasInFiles(ADA));
     }
@@ -245,10 +413,38 @@ class RecoveryTest
         expect(NONE, world.verify(login, node.mailedCode(++codes)));
     }
 
+    private void replaceAddress(final Answer login, final String address)
+    {
+        unlinkAddress(login);
+        expect(NONE, world.link(login, EMAIL, address, PASSWORD));
+        verify(login);
+    }
+
+    private void unlinkAddress(final Answer login)
+    {
+        expect(NONE, world.describe(login)).credentials().stream().filter((it) -> it.kind() == EMAIL)
+            .forEach((it) -> expect(NONE, world.unlink(login, it)));
+    }
+
     private String askForReset()
     {
-        expect(MAIL_SENT, world.forgot(ADA));
+        return askForReset(ADA);
+    }
+
+    private String askForReset(final String address)
+    {
+        expect(MAIL_SENT, world.forgot(address));
         return node.mailedCode(++codes);
+    }
+
+    /** SQLite has one writer, so a later write shows that the request is done. */
+    private boolean getsReset(final String address)
+    {
+        node.warnings.clear();
+        codes = 0;
+        expect(MAIL_SENT, world.forgot(address));
+        expect(NONE, world.device("bystander", ""));
+        return node.warnings.removeIf((it) -> it.startsWith("mail to " + address + ": Choose"));
     }
 
     private void pass(final int seconds)

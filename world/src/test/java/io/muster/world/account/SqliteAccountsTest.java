@@ -2,8 +2,11 @@ package io.muster.world.account;
 
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 class SqliteAccountsTest extends SqlAccountContract
 {
@@ -13,6 +16,6 @@ class SqliteAccountsTest extends SqlAccountContract
     @Override
     Map<String, String> newDatabase()
     {
-        return AccountFixture.sqlite(directory);
+        return AccountFixture.sqlite(assertDoesNotThrow(() -> Files.createTempDirectory(directory, "accounts")));
     }
 }
