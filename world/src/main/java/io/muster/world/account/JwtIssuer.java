@@ -65,6 +65,7 @@ final class JwtIssuer implements AutoCloseable
                 return new Proof(new CredentialKey(CredentialKind.JWT, settings.issuer, claims.getSubject()),
                     Digests.of(token.getSigningInput()),
                     claims.getIssueTime() == null ? 0 : claims.getIssueTime().getTime(),
+                    claims.getNotBeforeTime() == null ? 0 : claims.getNotBeforeTime().getTime() - CLOCK_SKEW_MS,
                     claims.getExpirationTime().getTime());
             }
             catch (final KeySourceException ex)

@@ -17,10 +17,11 @@ import static io.muster.world.account.AccountNumber.REVOKED_MS;
 /**
  * A verified credential without a password. A copy of a JWT or of a ticket is valid too, so they are judged by age.
  *
- * @param digest   of a JWT or a ticket.
- * @param issuedMs the second in which a JWT was issued; 0 if it does not say.
+ * @param digest      of a JWT or a ticket.
+ * @param issuedMs    the second in which a JWT was issued; 0 if it does not say.
+ * @param notBeforeMs the time before which no node has accepted a JWT; 0 if it does not say.
  */
-record Proof(CredentialKey key, long digest, long issuedMs, long expiresMs)
+record Proof(CredentialKey key, long digest, long issuedMs, long notBeforeMs, long expiresMs)
 {
     /** An older JWT or ticket logs in, but changes no credential. */
     static final long RECENT_MS = TimeUnit.MINUTES.toMillis(5);
@@ -29,13 +30,13 @@ record Proof(CredentialKey key, long digest, long issuedMs, long expiresMs)
 
     static Proof of(final CredentialKey key)
     {
-        return new Proof(key, 0, 0, 0);
+        return new Proof(key, 0, 0, 0, 0);
     }
 
     static Proof ofTicket(final CredentialKey key, final byte[] hexadecimal)
     {
         final String text = new String(hexadecimal, StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT);
-        return new Proof(key, Digests.of(text), 0, 0);
+        return new Proof(key, Digests.of(text), 0, 0, 0);
     }
 
     /**
@@ -67,14 +68,15 @@ record Proof(CredentialKey key, long digest, long issuedMs, long expiresMs)
 
     /**
      * Returns the time at which the JWT was issued. A new one may be from the very second of a revocation. Without
-     * {@code iat}, a JWT is as much older than the newest known one as it expires earlier.
+     * {@code iat}, a JWT is as much older than the newest known one as it expires earlier, unless it was not
+     * valid yet at that time. Nothing else tells a new JWT with a short life from a stolen one with a long life.
      */
     private long timeOf(final Map<AccountNumber, Long> numbers, final long nowMs)
     {
         final long seenMs = JWT_SEEN_MS.in(numbers);
         final long earlierByMs = JWT_EXPIRES_MS.in(numbers) - expiresMs;
-        final long claimedMs = issuedMs == 0 ? earlierByMs > 0 ? seenMs - earlierByMs : nowMs + 1 :
-            earlierByMs > 0 ? issuedMs : issuedMs + LAST_MS_OF_SECOND;
+        final long estimatedMs = earlierByMs > 0 ? Math.max(seenMs - earlierByMs, notBeforeMs) : nowMs + 1;
+        final long claimedMs = issuedMs == 0 ? estimatedMs : issuedMs + (earlierByMs > 0 ? 0 : LAST_MS_OF_SECOND);
 
         // The issuer's clock may be ahead.
         final boolean isBeforeSeen = issuedMs != 0 && issuedMs < JWT_ISSUED_MS.in(numbers);

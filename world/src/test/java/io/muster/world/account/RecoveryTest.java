@@ -360,6 +360,20 @@ class RecoveryTest
     }
 
     @Test
+    void shouldJudgeAShortJwtWithoutIssueTimeByTheStartOfItsValidity() throws JOSEException
+    {
+        final String stolen = signed(claims("ada", 600).notBeforeTime(new Date(world.nowMs.get() + 30_000)));
+        expect(NONE, world.logOutEverywhere(expect(NONE, world.login(JWT, true, "Ada", "", jwt("ada", false)))));
+        pass(61);
+
+        final String fresh = signed(claims("ada", 600).notBeforeTime(new Date(world.nowMs.get())));
+
+        assertFalse(expect(NONE, loginBy(fresh)).isStale());
+        expect(TOKEN_EXPIRED, loginBy(stolen));
+        expect(TOKEN_EXPIRED, loginBy(signed(claims("ada", 600))));
+    }
+
+    @Test
     void shouldTellTheVerifiedAddressOfItsRemovalEvenBeyondTheLimit()
     {
         final Answer ada = expect(NONE, world.device("phone", "Ada"));
@@ -454,9 +468,18 @@ class RecoveryTest
 
     private String jwt(final String subject, final boolean hasIssueTime) throws JOSEException
     {
-        final SignedJWT token = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), new JWTClaimsSet.Builder()
-            .issuer("studio").audience("game").subject(subject).expirationTime(new Date(world.nowMs.get() + 1_800_000))
-            .issueTime(hasIssueTime ? new Date(world.nowMs.get()) : null).build());
+        return signed(claims(subject, 1_800).issueTime(hasIssueTime ? new Date(world.nowMs.get()) : null));
+    }
+
+    private JWTClaimsSet.Builder claims(final String subject, final int lifeSeconds)
+    {
+        return new JWTClaimsSet.Builder().issuer("studio").audience("game").subject(subject)
+            .expirationTime(new Date(world.nowMs.get() + 1_000L * lifeSeconds));
+    }
+
+    private static String signed(final JWTClaimsSet.Builder claims) throws JOSEException
+    {
+        final SignedJWT token = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), claims.build());
         token.sign(new MACSigner(SECRET));
         return token.serialize();
     }
