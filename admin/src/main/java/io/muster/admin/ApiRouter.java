@@ -68,10 +68,11 @@ final class ApiRouter
         FAILURES.forEach((status) -> router.errorHandler(status, this::fail));
         router.route().order(-1).handler(ApiRouter::routeHeadAsGet);
         router.post("/v1/versions").order(-1).handler((context) -> upload(context,
-            contract.operation("uploadVersion").getOpenAPIModel().getString("x-role"), handlers.versions()::upload));
+            contract.operation("uploadVersion").getOpenAPIModel().getString("x-role"),
+            (request, caller) -> handlers.versions().upload(vertx, request, caller)));
         router.post("/v1/versions/page").order(-1).handler((context) -> upload(context,
             contract.operation("uploadPageParts").getOpenAPIModel().getString("x-role"),
-            handlers.versions()::uploadParts));
+            (request, _) -> handlers.versions().uploadParts(vertx, request)));
         return router;
     }
 
@@ -122,7 +123,7 @@ final class ApiRouter
 
     /** Comes before the routes of the contract, which would read the whole body before they know the caller. */
     private void upload(final RoutingContext context, final String role,
-        final BiFunction<Vertx, HttpServerRequest, Future<ApiReply>> handler)
+        final BiFunction<HttpServerRequest, Caller, Future<ApiReply>> handler)
     {
         final HttpServerRequest request = context.request().pause();
         vertx.executeBlocking(credentials.of(request)::get, false)
@@ -130,7 +131,7 @@ final class ApiRouter
             {
                 context.put(CALLER, caller);
                 caller.require(role);
-                return handler.apply(vertx, request);
+                return handler.apply(request, caller);
             })
             .onSuccess((reply) -> accept(context, reply))
             .onFailure((refusal) ->

@@ -2,6 +2,7 @@ package io.muster.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.admin.access.Caller;
 import io.muster.admin.recorded.Recordings;
 import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.CodedException;
@@ -47,21 +48,21 @@ final class VersionCalls
     }
 
     /** Stores the body of a request. The body goes to a file as it arrives, since it may be larger than the heap. */
-    Future<ApiReply> upload(final Vertx vertx, final HttpServerRequest request)
+    Future<ApiReply> upload(final Vertx vertx, final HttpServerRequest request, final Caller caller)
     {
         admit(request, VersionFile.BYTES_MAX, (length) -> Bundle.tooLarge("", length));
         final long length = Long.parseLong(request.getHeader("Content-Length"));
         return vertx.executeBlocking(() -> scratchRoom.applyAsLong(length), false).compose((room) -> room < length ?
             Future.failedFuture(ErrorCode.VERSION_NOT_STORED.exception("the disk has no room: the jar needs " +
             -(-length >> 20) + " MiB, and " + (room >> 20) + " MiB are left above master.diskLow")) :
-            receive(vertx, request));
+            receive(vertx, request, caller.name()));
     }
 
-    private Future<ApiReply> receive(final Vertx vertx, final HttpServerRequest request)
+    private Future<ApiReply> receive(final Vertx vertx, final HttpServerRequest request, final String by)
     {
         return withScratch(vertx, (file) -> vertx.fileSystem().open(file, new OpenOptions()).compose(request::pipeTo)
             .recover((cut) -> Future.failedFuture(ErrorCode.VERSION_INCOMPLETE.exception("the upload was cut off")))
-            .compose((whole) -> vertx.executeBlocking(() -> PortableJar.upload(cluster, Path.of(file)), false))
+            .compose((whole) -> vertx.executeBlocking(() -> PortableJar.upload(cluster, Path.of(file), by), false))
             .map((version) -> ApiReply.of(Cluster.arguments().put("version", version))));
     }
 

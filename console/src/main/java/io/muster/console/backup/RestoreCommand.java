@@ -15,6 +15,7 @@ import io.muster.replay.backup.RatingFiles;
 import io.muster.replay.backup.S3Location;
 import io.muster.replay.backup.VersionCopies;
 import io.muster.replay.log.LogDirectory;
+import io.muster.replay.restore.LaterAudit;
 import io.muster.replay.restore.LaterMutes;
 import io.muster.replay.restore.NewHistory;
 import io.muster.replay.restore.ReplicaWriter;
@@ -196,6 +197,8 @@ public final class RestoreCommand implements MusterCommand
             {
                 LaterMutes.apply(erasures, point, out);
             }
+            LaterAudit.apply(point, backup, targets.directories(), "to=" + Instant.ofEpochMilli(point.timeMs()) +
+                (storeChoice.isReplaced ? " replace-store" : "") + (isUndoing ? " undo-erasures" : ""), out);
             final NewHistory history = NewHistory.begin(point, files.log());
             final List<Path> renamed = targets.write((dir) -> write(dir, point, history, files, progress));
             renamed.forEach((dir) -> out.println("Renamed   " + dir));

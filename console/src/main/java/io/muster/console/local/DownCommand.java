@@ -1,5 +1,6 @@
 package io.muster.console.local;
 
+import io.muster.codecs.OperationKind;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.node.disk.StopReport;
@@ -10,6 +11,8 @@ import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.operate.GameForecast;
+import io.muster.operations.operate.OperationClient;
+import io.muster.operations.operate.OperationRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,6 +54,7 @@ public final class DownCommand implements MusterCommand
                 spec.commandLine().getOut()::println);
             spec.commandLine().getOut().flush();
         }
+        new OperationClient(cluster).note(OperationKind.STOP, "down", OperationRequest.operator());
         final long stopped = options.notice()
             .during(() -> "waiting for the nodes to stop", () -> BackgroundCluster.stop(options.requireData()));
         for (final LocalNode node : gameNodes)

@@ -293,6 +293,22 @@ class BackupTest
         assertEquals(List.of(), restoredMutesIn(guild));
     }
 
+    @Test
+    void shouldRestoreOverMastersWhoseAuditCannotBeRead() throws IOException
+    {
+        assertEquals(0, restore(withStore), err::toString);
+        Files.writeString(dir.resolve("master-0/archive/archive.catalog"), "damaged");
+
+        assertEquals(0, restore(withStore, "--set-aside"), err::toString);
+
+        assertTrue(out.toString().contains("Lacks     the audit of " + dir.resolve("master-0")), out::toString);
+        try (ReplayedMaster master =
+            new ReplayedMaster(ReplicaFiles.open(dir.resolve("master-0")), UnaryOperator.identity()))
+        {
+            assertEquals(1, master.records().all("operations", "kind=restore").size(), out::toString);
+        }
+    }
+
     private List<Long> restoredMutesIn(final long channelId)
     {
         try (ReplayedMaster master =

@@ -80,6 +80,7 @@ class AddShardIT
         cluster.kill(first);
 
         assertTrue(operator.run("store add-shard --resume op-" + id).contains("shard 1 is added"));
+        assertEquals("resume add-shard op-" + id, operations.find("kind=start", 1).getFirst().text("parameters"));
         assertEquals(SlotTable.SLOTS / 2, operations.find(id).number("done"));
         operator.awaitReady();
         operator.awaitApi();

@@ -81,6 +81,7 @@ class RollingUpgradeIT
 
         final int nodes = before.size();
         assertTrue(resumed.contains(nodes + " of " + nodes + " nodes restarted (roll op-" + id + ")"), resumed);
+        assertTrue(operator.run("audit --where kind=start").contains("resume roll op-" + id));
         final Map<String, Long> after = operator.processes();
         before.forEach((name, pid) -> assertNotEquals(pid, after.get(name), name));
         new OperationClient(cluster()).find("kind=drain", 4)

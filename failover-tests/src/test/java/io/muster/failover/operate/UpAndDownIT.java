@@ -10,6 +10,7 @@ import io.muster.failover.MusterProcess;
 import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.PortBlock;
 import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.OperationClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,6 +75,9 @@ class UpAndDownIT
         operator.run("restore " + backup.path("directory").asText() + " --into data --set-aside --replace-store" +
             " --members " + members);
         operator.up(ports);
+        assertEquals(List.of("restore done", "stop done", "backup done"),
+            new OperationClient(operator.cluster()).find("", 3).stream().map((it) -> it.kind() + " " + it.state())
+            .toList());
         assertEquals(1, hero.coins());
         hero.earnACoin();
         assertEquals(2, hero.coins());

@@ -62,6 +62,7 @@ class AuditTest
         token create spare                                      => token done create viewer spare
         token revoke {token}                                    => token done revoke
         settings set master.grace 600s --yes                    => setting done .*master.grace
+        deploy audit/counter --dry-run                          => setting done upload_version
         deploy audit/counter --force                            => deploy done
         config put audit/steps.json                             => deploy done
         call {method}                                           => account done call desk.open
@@ -153,8 +154,8 @@ class AuditTest
      * only its request is sent.
      */
     private static final String UNTRIED = "join|POST /v1/join-tokens|drill|upgrade finalize";
-    /** An upload has no effect before its deployment, and a session belongs to one browser. */
-    private static final String UNRECORDED_ROUTES = "POST /v1/(versions|versions/page|session|session/end)";
+    /** The parts of a page belong to the upload of their version, and a session belongs to one browser. */
+    private static final String UNRECORDED_ROUTES = "POST /v1/(versions/page|session|session/end)";
 
     private static final String AUDITOR = "auditor";
     private static final String SERVICE = """

@@ -191,7 +191,16 @@ public final class DirectCluster implements Cluster
     @Override
     public String upload(final Path bundle)
     {
-        return versions().upload(bundle);
+        return upload(bundle, OperationRequest.operator());
+    }
+
+    /** @param by the operator or the token, for the audit. */
+    String upload(final Path bundle, final String by)
+    {
+        final String version = versions().upload(bundle);
+        // An entry of the kind DEPLOY would need the lock of deployments.
+        operations.note(OperationKind.CHANGE_SETTING, "upload_version " + version, by);
+        return version;
     }
 
     @Override

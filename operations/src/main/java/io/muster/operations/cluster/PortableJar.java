@@ -81,12 +81,12 @@ public final class PortableJar
         jar.flush();
     }
 
-    /** Does for any jar what {@link Cluster#upload} does for a bundle. */
-    public static String upload(final Cluster cluster, final Path jar)
+    /** Does for any jar what {@link Cluster#upload} does for a bundle. @param by the name for the audit. */
+    public static String upload(final DirectCluster cluster, final Path jar, final String by)
     {
         if (!is(jar))
         {
-            return cluster.upload(jar);
+            return cluster.upload(jar, by);
         }
         final Set<String> all = ZipFiles.checksums(jar).keySet();
         return VersionFile.withScratch((bundle) ->
@@ -99,7 +99,7 @@ public final class PortableJar
                 Bundle.requireSize(paths.size(), paths.stream().mapToLong((it) -> zip.getEntry(it).getSize()).sum());
                 ZipFiles.write(bundle, paths, (path) -> (out) -> ZipFiles.copy(zip, zip.getEntry(path), out));
             }
-            final String version = cluster.upload(bundle);
+            final String version = cluster.upload(bundle, by);
             final ProgressLine silent = new ProgressLine(new PrintWriter(Writer.nullWriter()));
             PageUpload.send(cluster::store, bundle, jar, silent);
             PageUpload.sendBuilds(cluster, bundle, jar, silent);

@@ -119,6 +119,20 @@ public final class OperationClient implements Operations
         }
     }
 
+    /**
+     * Records a change that does not depend on the masters. Nothing is recorded while no master leads.
+     *
+     * @param change the parameters of the entry.
+     */
+    public void note(final OperationKind kind, final String change, final String by)
+    {
+        if (cluster.leader().isPresent())
+        {
+            runBriefly(
+                OperationRequest.of(kind, OperationTarget.CLUSTER, "").withParameters(change).withBy(by), () -> "");
+        }
+    }
+
     private boolean end(final long id, final String state, final String result)
     {
         return report(id, "&state=" + state + "&phase=" + OperationRequest.encode(OperationExecutor.phaseOf(result)))
@@ -138,15 +152,16 @@ public final class OperationClient implements Operations
      */
     public Operation resume(final long id, final OperationSteps steps)
     {
-        return run(takeOver(id), steps);
+        return run(takeOver(id, OperationRequest.operator()), steps);
     }
 
     /** Becomes the executor of a paused operation. @throws CodedException OPERATION_TAKEN or OPERATION_ENDED. */
-    public Operation takeOver(final long id)
+    public Operation takeOver(final long id, final String by)
     {
         final Operation operation = find(id);
         requireAccepted(update(id, "&state=running&done=" + operation.number("done") + "&total=" +
             operation.number("total") + "&phase=" + OperationRequest.encode(operation.text("phase"))), id);
+        note(OperationKind.START, "resume " + operation, by);
         return operation;
     }
 

@@ -112,6 +112,18 @@ public final class GameCounts
         }
     }
 
+    /** Gives an operation the counts that it has in another engine. @param source its slot there. */
+    void copy(final int operation, final GameCounts other, final int source)
+    {
+        if (table.isInLevel() && other.table.slab().isLive(source))
+        {
+            for (final Field count : List.of(ENDED, FINISHED, MOVED))
+            {
+                table.slab().put(open(operation), count, other.table.slab().get(source, count));
+            }
+        }
+    }
+
     /** Returns the operation that stops or drains a node. */
     private int emptying(final Node node)
     {

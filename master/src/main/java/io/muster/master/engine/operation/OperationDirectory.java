@@ -264,9 +264,7 @@ public final class OperationDirectory
     {
         if (slab.isFull())
         {
-            final int removed = level.has(Capability.LOSSLESS_TABLES) ? oldGrantOrOldest() : oldestOfLatest();
-            games.remove(removed);
-            table.remove(removed);
+            remove(level.has(Capability.LOSSLESS_TABLES) ? oldGrantOrOldest() : oldestOfLatest());
         }
         final int operation = table.allocate();
         final long id = table.takeId();
@@ -308,6 +306,12 @@ public final class OperationDirectory
         return table.find(id);
     }
 
+    void remove(final int operation)
+    {
+        games.remove(operation);
+        table.remove(operation);
+    }
+
     void link(final int operation)
     {
         table.link(operation);
@@ -343,6 +347,11 @@ public final class OperationDirectory
             end(find(operationId), code == RefusalCode.NONE ? OperationState.DONE : OperationState.FAILED, code,
                 clock.timestampMs());
         }
+    }
+
+    Table table()
+    {
+        return table;
     }
 
     /** Returns the records. */

@@ -96,7 +96,7 @@ public final class ShardAddition
             throw ErrorCode.OPERATION_TAKEN.exception(earlier + " is running; if its process has died, it is paused " +
                 "within 15 s");
         }
-        return earlier.isActive() ? operations.takeOver(id) : begin(urlOf(earlier));
+        return earlier.isActive() ? operations.takeOver(id, requester.name()) : begin(urlOf(earlier));
     }
 
     private Operation begin(final String given)
