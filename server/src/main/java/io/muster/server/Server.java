@@ -30,6 +30,7 @@ import io.muster.operations.local.NodeStatus;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.local.ServerPlan;
 import io.muster.operations.progress.WaitNotice;
+import io.muster.replay.restore.AsideDirectories;
 import io.muster.server.acme.AcmeSettings;
 import io.muster.server.acme.DomainCertificate;
 import io.muster.server.alert.AlertSender;
@@ -51,6 +52,7 @@ import org.agrona.ErrorHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -284,6 +286,9 @@ public final class Server implements Node
             stamp();
             final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
             timer.scheduleWithFixedDelay(this::stamp, STAMP_INTERVAL_MS, STAMP_INTERVAL_MS, TimeUnit.MILLISECONDS);
+            timer.scheduleWithFixedDelay(
+                () -> AsideDirectories.deleteExpired(plan.data(), Instant.now(), System.out::println),
+                0, 1, TimeUnit.HOURS);
             resources.add(timer::shutdown);
             resources.add(backups).start();
             upgrade.start();

@@ -12,6 +12,7 @@ import io.muster.replay.backup.BackupRun;
 import io.muster.replay.backup.BackupText;
 import io.muster.replay.backup.RatingFiles;
 import io.muster.replay.backup.StoreFiles;
+import io.muster.replay.restore.AsideDirectories;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -99,7 +101,11 @@ final class BackupRunCommand implements Callable<Integer>
             final Path backup = new BackupRun(settingsFile, backups.folder(), store, ratings,
                 spec.root().version()[0], phase.andThen(this::printPhase)).compressed(isCompressed)
                 .needingDatabases(!isWithoutStore).needingRatings(!isWithoutRatings).asking(matchNodes).run();
-            besideStore.or(cluster::data).ifPresent((data) -> backups.folder().keepErasuresOf(data));
+            besideStore.or(cluster::data).ifPresent((data) ->
+            {
+                backups.folder().keepErasuresOf(data);
+                AsideDirectories.deleteExpired(data, Instant.now(), this::printPhase);
+            });
             print(out, backup);
             return "backup " + backup.getFileName();
         });

@@ -15,6 +15,7 @@ import io.muster.replay.backup.RatingFiles;
 import io.muster.replay.backup.S3Location;
 import io.muster.replay.backup.VersionCopies;
 import io.muster.replay.log.LogDirectory;
+import io.muster.replay.restore.AsideDirectories;
 import io.muster.replay.restore.LaterAudit;
 import io.muster.replay.restore.LaterMutes;
 import io.muster.replay.restore.NewHistory;
@@ -45,7 +46,8 @@ import java.util.Optional;
     name = "restore",
     header = "Start a new cluster from a backup.",
     description = {
-        "Replays the backup first, and writes nothing if it is damaged. Never deletes a directory.",
+        "Replays the backup first, and writes nothing if it is damaged. It renames directories that are in the" +
+            " way. A server or `backup run` deletes them after " + AsideDirectories.KEPT_DAYS + " days.",
         "",
         "The new cluster has a history of its own: players sign in again, games that were running are over, and" +
             " masters with data of the earlier cluster cannot join it. Settings, operations and the numbering of" +

@@ -12,6 +12,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.bench.GeneratedLog;
 import io.muster.replay.log.LogReader;
+import io.muster.replay.restore.AsideDirectories;
 import io.muster.replay.state.ReplayedMaster;
 import io.muster.world.moderation.RecordedMutes;
 import io.muster.world.moderation.RecordedMutes.MuteChange;
@@ -29,8 +30,10 @@ import java.io.RandomAccessFile;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -248,6 +251,26 @@ class BackupTest
             assertEquals(6, StoreSnapshotTest.coinsIn(entries.filter((it) -> it.toString().contains("/store.before-"))
                 .findFirst().orElseThrow().resolve("store.db")));
         }
+    }
+
+    @Test
+    void shouldDeleteWhatARestoreHasSetAsideAfterThirtyDaysWithoutUse() throws IOException
+    {
+        assertEquals(0, restore(withStore), err::toString);
+        Files.createDirectories(dir.resolve("spool/game-1"));
+        assertEquals(0, restore(withStore, "--set-aside", "--replace-store"), err::toString);
+        final Instant later = Instant.now().plus(Duration.ofDays(31));
+        final Path inUse = Files.createDirectory(dir.resolve("store.before-1000000000000"));
+        Files.setLastModifiedTime(Files.createFile(inUse.resolve("store.db")), FileTime.from(later));
+        Files.createDirectory(dir.resolve("store.before-1000000000000.kept"));
+        final List<String> lines = new ArrayList<>();
+
+        AsideDirectories.deleteExpired(dir, later.minus(Duration.ofDays(2)), Assertions::fail);
+        AsideDirectories.deleteExpired(dir, later, lines::add);
+
+        assertEquals(5, lines.size(), lines::toString);
+        assertEquals(List.of("master-0", "master-1", "master-2", "ratings", "store", "store.before-1000000000000",
+            "store.before-1000000000000.kept"), Stream.of(dir.toFile().list()).sorted().toList());
     }
 
     @Test

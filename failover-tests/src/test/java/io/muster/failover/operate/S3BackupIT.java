@@ -95,7 +95,9 @@ class S3BackupIT
                 ports.port(0) + s3);
             assertTrue(restored.contains("Lacks     the settings and the secrets"), restored);
             assertFalse(Files.exists(operator.data().resolve("download.partial")));
+            final Path expired = Files.createDirectory(operator.data().resolve("store.before-1000000000000"));
             server.start("--first-port " + ports.port(0)).awaitReady();
+            Await.until(Operator.COMMAND_S, server::log, () -> !Files.exists(expired));
             assertEquals(1, hero.coins());
             assertTrue(operator.run("account show " + cheaterId + " --json").contains("\"banned\""), server::log);
             assertTrue(server.log().contains("lacked 1 change"), server::log);

@@ -18,12 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The life of a cluster of {@code up}, from its start to its end. */
@@ -65,8 +67,10 @@ class UpAndDownIT
         replayTheirCaptureAsLoad();
         final HeroAccount hero = new HeroAccount(operator);
         hero.earnACoin();
+        final Path expired = Files.createDirectory(folder.resolve("data/store.before-1000000000000"));
         final JsonNode backup = new ObjectMapper().readTree(operator.run("backup run --to backups --json"));
         assertEquals("[\"store/accounts.db\",\"store/store.db\"]", backup.path("databases").toString());
+        assertFalse(Files.exists(expired));
         hero.earnACoin();
         final String members = operator.cluster().members();
 

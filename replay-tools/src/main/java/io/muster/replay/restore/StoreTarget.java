@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -95,7 +94,7 @@ public final class StoreTarget
             {
                 BlockGzip.copyPlain(database, partial.resolve(database.getFileName()));
             }
-            final String suffix = ".before-" + Instant.now().toEpochMilli();
+            final String suffix = AsideDirectories.suffix();
             for (final Path dir : List.of(target.dir().resolveSibling(SPOOLS), target.dir()))
             {
                 if (Files.exists(dir))

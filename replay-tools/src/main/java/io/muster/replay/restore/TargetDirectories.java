@@ -13,7 +13,6 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -133,7 +132,7 @@ public final class TargetDirectories
     private static List<Path> rename(final List<Path> partials, final List<Path> targets) throws IOException
     {
         final List<Path> renamed = new ArrayList<>();
-        final String suffix = ".before-" + Instant.now().toEpochMilli();
+        final String suffix = AsideDirectories.suffix();
         for (int i = 0; i < targets.size(); i++)
         {
             final Path target = targets.get(i);
