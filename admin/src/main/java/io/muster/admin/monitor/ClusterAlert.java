@@ -54,7 +54,7 @@ record ClusterAlert(String name, String target, boolean isCritical, String text,
         for (final ProcessKind processKind : ProcessKind.registered())
         {
             final String kind = processKind.word();
-            if (processKind.isRequired() && cluster.leader().isPresent() &&
+            if (processKind.isRequired() && cluster.leader().isPresent() && cluster.hasRecords() &&
                 cluster.processes().stream().noneMatch((node) -> node.kind().equals(kind) && node.state().equals("up")))
             {
                 alerts.add(new ClusterAlert(AlertKind.NO_NODE, "", true, "No " + kind + " node is in service",

@@ -42,6 +42,7 @@ final class ClusterReader implements AutoCloseable
     private List<ObjectNode> crashes = List.of();
     private Map<String, List<Long>> lone = Map.of();
     private Map<Integer, String> regions = Map.of();
+    private boolean hasRecords;
 
     ClusterReader(final OperationCounts counts)
     {
@@ -69,7 +70,7 @@ final class ClusterReader implements AutoCloseable
         final LocalCluster all = withJoined(listed);
         final Set<NodeSpec> asked = known.stream().map(LocalNode::spec).collect(Collectors.toSet());
         readPages(all, all.nodes().stream().filter((node) -> !asked.contains(node.spec())).toList(), pages, latencies);
-        return new ClusterReading(nowMs, processes(all, pages), latencies, operations, crashes, lone);
+        return new ClusterReading(nowMs, processes(all, pages), latencies, operations, crashes, lone, hasRecords);
     }
 
     private void readPages(final LocalCluster cluster, final List<LocalNode> nodes, final Map<NodeSpec, JsonNode> pages,
@@ -97,6 +98,7 @@ final class ClusterReader implements AutoCloseable
                 .forEach((row) -> byId.put(row.path("id").asLong(), ViewedOperations.hide(row)));
             operations = List.copyOf(byId.values());
             rows = records.all("nodes", "");
+            hasRecords = true;
             counts.onReading(operations, (id) -> records.byId("operations", id));
             crashes = records.find("crashes", "", "newest", CRASHES);
             final boolean hasPeers = rows.stream()

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param operations the active and the latest ones, newest first.
  * @param crashes the latest crashed instances, newest first.
  * @param lone the instances that stay without their standby although another game node is up, by the cause.
+ * @param hasRecords false if no master has ever replied to a query, so that only the status pages are known.
  */
 record ClusterReading(
     long timeMs,
@@ -24,13 +25,20 @@ record ClusterReading(
     Map<String, BucketCounts> latencies,
     List<ObjectNode> operations,
     List<ObjectNode> crashes,
-    Map<String, List<Long>> lone)
+    Map<String, List<Long>> lone,
+    boolean hasRecords)
 {
     /** Creates a reading without crashes and lone instances. */
     ClusterReading(final long timeMs, final List<ProcessReading> processes, final Map<String, BucketCounts> latencies,
         final List<ObjectNode> operations)
     {
-        this(timeMs, processes, latencies, operations, List.of(), Map.of());
+        this(timeMs, processes, latencies, operations, List.of(), Map.of(), true);
+    }
+
+    /** True if a master leads, and yet the records are unknown, as to a caller without the cluster's key. */
+    boolean isPartial()
+    {
+        return !hasRecords && leader().isPresent();
     }
 
     List<ProcessReading> masters()

@@ -27,10 +27,11 @@ record RegionReading(String name, String state, List<ProcessReading> processes)
     private static final double US_PER_MS = 1e3;
     private static final double PPM_PER_PERCENT = 1e4;
 
-    /** Returns the regions by their names; none if no process has a region. */
+    /** Returns the regions by their names; none if no process has a region, or if the reading is partial. */
     static List<RegionReading> of(final ClusterReading cluster)
     {
         final Map<String, List<ProcessReading>> byName = cluster.processes().stream()
+            .filter((_) -> !cluster.isPartial())
             .collect(Collectors.groupingBy(ProcessReading::region, TreeMap::new, Collectors.toList()));
         byName.computeIfPresent("", (none, processes) -> byName.size() > 1 &&
             processes.stream().anyMatch((it) -> it.kind().matches(FrontProcess.kindWords())) ? processes : null);

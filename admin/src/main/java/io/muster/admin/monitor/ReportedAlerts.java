@@ -70,7 +70,8 @@ final class ReportedAlerts
             byNode.entrySet().stream().map((it) -> it.getKey() + ": " + it.getValue())
             .collect(Collectors.joining("; "))));
         TrafficFact.of(cluster).ifPresent((text) -> facts.put("traffic", text));
-        return facts;
+        return !cluster.isPartial() ? facts : facts.put("unknown", "regions, joined machines, and the alerts about " +
+            "service, load, crashes and standbys. The masters reply to no query; that needs the cluster's key");
     }
 
     private static Map<String, String> valuesOf(final JsonNode status, final String prefix)

@@ -34,7 +34,8 @@ final class StoreAlerts
             alerts.add(new ClusterAlert(AlertKind.ACCOUNTS_AWAY, "", true, "The database of accounts is away",
                 "New logins fail, while resumes and games continue. The logs of the world nodes have the reason."));
         }
-        if (!worlds.isEmpty() && cluster.leader().isPresent() && worlds.stream().noneMatch(StoreAlerts::isInService))
+        if (!worlds.isEmpty() && cluster.leader().isPresent() && cluster.hasRecords() &&
+            worlds.stream().noneMatch(StoreAlerts::isInService))
         {
             alerts.add(new ClusterAlert(AlertKind.NO_WORLD_NODE, "", true, "No world node is in service",
                 "Accounts cannot log in, and writes wait in the spools. Start a world node, or cancel its drain."));

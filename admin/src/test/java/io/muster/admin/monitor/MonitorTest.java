@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class MonitorTest
 {
@@ -126,7 +127,21 @@ class MonitorTest
         final List<ObjectNode> crashes = List.of(crash("arena", 0), crash("arena", 899_000), crash("chess", 900_000));
 
         assertEquals(List.of("The game arena has crashed"),
-            alerts(new ClusterReading(0, clusterOf().processes(), Map.of(), List.of(), crashes, Map.of())));
+            alerts(new ClusterReading(0, clusterOf().processes(), Map.of(), List.of(), crashes, Map.of(), true)));
+    }
+
+    @Test
+    void shouldRaiseNoAlertFromRecordsThatWereNeverRead()
+    {
+        final JsonNode page = JsonNodeFactory.instance.objectNode().put("region", "us");
+        final JsonNode none = MissingNode.getInstance();
+        final ClusterReading pages = new ClusterReading(0, List.of(clusterOf().newest(),
+            new ProcessReading("session-1", "session", page, none, true),
+            new ProcessReading("world-1", "world", page, none, true),
+            new ProcessReading("game-1", "game", none, none, true)), Map.of(), List.of(), List.of(), Map.of(), false);
+
+        assertEquals(List.of("game-1 is down"), alerts(pages));
+        assertTrue(ReportedAlerts.factsOf(pages).has("unknown"));
     }
 
     private static ObjectNode crash(final String game, final long ageMs)
@@ -261,7 +276,7 @@ class MonitorTest
         final Map<String, List<Long>> lone = instances.onReading(rows, 2 + LoneInstances.PATIENCE_MS);
         assertEquals(Map.of("SNAPSHOT_MISSING", List.of(7L)), lone);
         assertEquals(List.of("Instances stay without their standbys: SNAPSHOT_MISSING"), alerts(new ClusterReading(
-            0, clusterOf(node("game-2", true, Map.of())).processes(), Map.of(), List.of(), List.of(), lone)));
+            0, clusterOf(node("game-2", true, Map.of())).processes(), Map.of(), List.of(), List.of(), lone, true)));
     }
 
     @Test

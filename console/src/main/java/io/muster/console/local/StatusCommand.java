@@ -71,6 +71,7 @@ public final class StatusCommand implements MusterCommand
             return 0;
         }
         final LocalCluster cluster = options.direct().processes();
+        cluster.requireStatusAccess();
         if (isJson)
         {
             printJson(cluster);

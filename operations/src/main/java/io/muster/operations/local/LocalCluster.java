@@ -297,6 +297,15 @@ public final class LocalCluster implements AutoCloseable
         return node.isAlive() && statusClient.isHealthy(node.spec());
     }
 
+    /** @throws CodedException PAGE_KEY_DIFFERS if a node that runs would seem to be down, for lack of the key. */
+    public void requireStatusAccess()
+    {
+        nodes().stream().filter((node) -> statusClient.needsKey(node.spec())).findFirst().ifPresent((node) ->
+        {
+            throw ErrorCode.PAGE_KEY_DIFFERS.exception(node + " runs, but shows its status only with the key");
+        });
+    }
+
     /** True if the process runs and the answer of its probe is yes. @param path such as {@code /readyz}. */
     public boolean probe(final LocalNode node, final String path)
     {

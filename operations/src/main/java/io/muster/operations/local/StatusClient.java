@@ -79,6 +79,13 @@ final class StatusClient
         return get(spec, path).map((body) -> new String(body, StandardCharsets.UTF_8));
     }
 
+    /** True if this process has no key, and a node shows its status only with one. */
+    boolean needsKey(final NodeSpec spec)
+    {
+        return key.proof().isEmpty() && send(spec, "/status", null, REPLY_TIMEOUT_MS)
+            .filter((reply) -> reply.text().startsWith(ErrorCode.PAGE_KEY_DIFFERS.code())).isPresent();
+    }
+
     /** True if the node reports that it is healthy. */
     boolean isHealthy(final NodeSpec spec)
     {

@@ -1,6 +1,7 @@
 package io.muster.operations.local;
 
 import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -12,6 +13,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -57,6 +59,16 @@ class StatusClientTest
 
         final CodedException ex = assertThrows(CodedException.class, () -> client.command(node, "/begin", NO_BODY));
         assertTrue(ex.getMessage().contains("too long"), ex::getMessage);
+    }
+
+    @Test
+    void shouldNotTakeANodeThatNeedsTheKeyForOneThatIsDown() throws IOException
+    {
+        final LocalCluster cluster = LocalCluster.elsewhere(List.of(nodeThatReplies(
+            "HTTP/1.1 426 Upgrade Required\r\nContent-Length: 5\r\nConnection: close\r\n\r\nM0162")), client);
+
+        assertEquals(ErrorCode.PAGE_KEY_DIFFERS,
+            assertThrows(CodedException.class, cluster::requireStatusAccess).error());
     }
 
     private NodeSpec nodeThatReplies(final String reply) throws IOException
