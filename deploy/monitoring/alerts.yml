@@ -158,6 +158,12 @@ groups:
         annotations:
           summary: A server has deleted older backups for lack of space
           runbook: docs/operating/monitoring.md#musterbackupsdropped
+      - alert: MusterBackupsLocal
+        expr: muster_alert{alert="MusterBackupsLocal"} == 1
+        labels: {severity: ticket}
+        annotations:
+          summary: The backups of a server are only on the disk of its data
+          runbook: docs/operating/monitoring.md#musterbackupslocal
       - alert: MusterUploadFailed
         expr: muster_alert{alert="MusterUploadFailed"} == 1
         labels: {severity: ticket}

@@ -53,6 +53,9 @@ final class BackupForm
         }
         alerts.set(AlertKind.UPLOAD_PLAIN,
             bucket != null && recipient.isEmpty() ? "Whoever reads " + bucket.url() + " has all accounts." : null);
+        // Whether a database server has a backup is not known: dumps and snapshots of disks leave no trace in it.
+        alerts.watchFact("database", () ->
+            usesDatabaseServer.getAsBoolean() ? "in no backup of this server, so it needs one of its own" : null);
         alerts.fact("upload", bucket == null ? null : "none to " + bucket.url() + " since the start");
     }
 

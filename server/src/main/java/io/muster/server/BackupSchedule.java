@@ -111,6 +111,7 @@ final class BackupSchedule implements AutoCloseable
         budget.start();
         if (intervalMs > 0)
         {
+            attempt(this::checkPlace);
             thread.setDaemon(true);
             thread.start();
         }
@@ -129,6 +130,7 @@ final class BackupSchedule implements AutoCloseable
                     System.err.println(ErrorCode.SERVER_BACKUP_FAILED.exception(problem).report());
                 }
                 alerts.set(AlertKind.BACKUP_FAILED, problem);
+                attempt(this::checkPlace);
                 uploadIfMissing();
             }
         }
@@ -136,6 +138,12 @@ final class BackupSchedule implements AutoCloseable
         {
             // The server stops.
         }
+    }
+
+    private void checkPlace()
+    {
+        final boolean isLocal = kept.lastGoodMs() != 0 && !form.isUploaded() && budget.hasBackupsBesideData();
+        alerts.set(AlertKind.BACKUPS_LOCAL, isLocal ? kept.dir() + " is on the disk of the data." : null);
     }
 
     /** A server often stops in order to move, by a restore on another machine. An upload sends the erasures first. */

@@ -79,6 +79,7 @@ class S3BackupIT
             relay.cutAfter(Long.MAX_VALUE);
             Await.until(Operator.COMMAND_S, server::log, () -> server.log().split("Uploaded s3:").length > 2);
             Await.until(Operator.COMMAND_S, server::log, () -> !isAlerting(operator));
+            assertFalse(operator.run("status").contains("MusterBackupsLocal"));
             server.down();
             assertFalse(server.log().contains(SeaweedStore.SECRET) || server.log().contains(SeaweedStore.KEY_ID));
             operator.run("backup upload data/backups --keep 1 --to " + URL + s3);
@@ -86,6 +87,7 @@ class S3BackupIT
 
             final Path uploaded = new BackupFolder(operator.data().resolve("backups")).newest();
             server.start("--first-port " + ports.port(0)).awaitReady();
+            assertTrue(operator.run("status").contains("MusterBackupsLocal"));
             operator.run("account ban " + cheaterId + " --reason cheats --yes");
             server.down();
             operator.run("backup upload " + uploaded + " --to " + URL + s3);

@@ -19,6 +19,8 @@ public enum AlertKind
     BACKUP_FAILED("MusterBackupFailed", false, "A backup has failed", "The server retries, and its log has details."),
     BACKUPS_DROPPED("MusterBackupsDropped", false, "Older backups were deleted for lack of space",
         "Enlarge the disk, move admin.backupDir, or lower server.backupsKept."),
+    BACKUPS_LOCAL("MusterBackupsLocal", false, "The backups would be lost with the data",
+        "Set admin.backupDir to another disk, or set server.s3.url."),
     UPLOAD_FAILED("MusterUploadFailed", false, "A backup was not uploaded",
         "Check the address, the credentials and the space of the remote store."),
     UPLOAD_PLAIN("MusterUploadPlain", false, "Backups are uploaded without encryption",

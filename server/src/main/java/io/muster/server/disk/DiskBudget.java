@@ -302,6 +302,13 @@ public final class DiskBudget implements AutoCloseable
         }
     }
 
+    /** True if the backups are on the file system of the data, or of a database. */
+    public boolean hasBackupsBesideData()
+    {
+        final VolumeBudget budget = new VolumeBudget(backups.dir(), settings, backups, volumes, log);
+        return budget.has(settings.data) || settings.databases.get().stream().anyMatch(budget::has);
+    }
+
     /** Ends the alert about dropped backups if none gave way for this backup, and the next one fits as well. */
     public synchronized void onBackup()
     {
