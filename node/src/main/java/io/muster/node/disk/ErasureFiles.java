@@ -25,8 +25,8 @@ public record ErasureFiles(Path dir)
     /** The name of the directory, among the data of a server and beside its backups. */
     public static final String NAME = "erasures";
     public static final String FILE_FORM = "(accounts|messages|mutes|undone)-[\\w-]+\\.txt";
+    public static final String UNDONE = "undone-";
 
-    private static final String UNDONE = "undone-";
     private static final String TO = "-to-";
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);

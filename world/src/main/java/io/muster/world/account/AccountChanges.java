@@ -43,7 +43,10 @@ record AccountChanges(
 
             final AccountDifference difference = new AccountDifference(before, described, rows.get(id),
                 rows.describe(id, clock.time()), formers, FormerCredentials.addresses(rows, id, clock.time()));
-            return new Committed(difference, events.record(rows, id, difference.events(by)), clock.time());
+            // The entry of a revocation has the time that the database has for it, so that the two can be compared.
+            final boolean isRevoked = difference.rowAfter().keyEpoch() != before.keyEpoch() && !difference.isDeletion();
+            return new Committed(difference, events.record(rows, id, difference.events(by)),
+                isRevoked ? Revocations.lastMsOf(rows, id) : clock.time());
         }).thenApply((committed) ->
         {
             AccountErasure.of(committed.difference, committed.timeMs).ifPresent(database.erasures::add);

@@ -78,7 +78,7 @@ record AccountErasure(
     }
 
     /** True if the database certainly has this change. A missing account or credential may also be a later one. */
-    boolean isIn(final AccountRows rows)
+    boolean isIn(final AccountRows rows, final boolean mayRepeatEpochs)
     {
         final AccountRow account = keyEpoch == 0 && endedToken == 0 ? null : rows.find(accountId);
         if (account != null && endedToken != 0)
@@ -86,11 +86,24 @@ record AccountErasure(
             // The next login deletes an ended token.
             return tokenIn(rows).map((it) -> it.expiresMs() == 0).orElse(account.lastLoginMs() >= timeMs);
         }
-        return account != null && (isDeletion ? account.isDeleted() : account.keyEpoch() >= keyEpoch);
+        return account != null && (isDeletion ? account.isDeleted() : hasRevocation(rows, account, mayRepeatEpochs));
+    }
+
+    /**
+     * True if an account has the revocation of this change, or a later one.
+     * <p>
+     * After revocations were undone, the account gets their key epochs a second time. A backup from the undone period
+     * then has the epoch of a later change, but not that change. Only the time tells the two apart.
+     */
+    private boolean hasRevocation(final AccountRows rows, final AccountRow account, final boolean mayRepeatEpochs)
+    {
+        return account.keyEpoch() >= keyEpoch &&
+            (!mayRepeatEpochs || keyEpoch == 0 || account.isDeleted() ||
+            Revocations.lastMsOf(rows, accountId) >= timeMs);
     }
 
     /** Makes the change again. @return false if there was nothing to do. */
-    boolean applyTo(final AccountRows rows)
+    boolean applyTo(final AccountRows rows, final boolean mayRepeatEpochs)
     {
         final AccountRow account = rows.findLocked(accountId);
         if (account != null && equals(ofHold(timeMs, accountId, banUntilMs)))
@@ -112,7 +125,7 @@ record AccountErasure(
             return valid.isPresent();
         }
 
-        final boolean isRevoking = isDeletion || account.keyEpoch() < keyEpoch;
+        final boolean isRevoking = isDeletion || !hasRevocation(rows, account, mayRepeatEpochs);
         if (isRevoking)
         {
             rows.set(accountId, "key_epoch", Math.max(account.keyEpoch(), keyEpoch - 1));

@@ -51,6 +51,7 @@ final class AccountErasures
     /** Blocks until a database has all changes. A failure is a {@code DatabaseException}. */
     void applyTo(final AccountBackend backend)
     {
+        final boolean hasUndone = record.hasUndonePeriod();
         final List<AccountErasure> lacking = new ArrayList<>();
         record.read((entries) ->
         {
@@ -58,7 +59,7 @@ final class AccountErasures
             for (int i = entries.size() - 1; i >= 0 && found < FOUND_MIN; i--)
             {
                 final AccountErasure erasure = AccountErasure.of(entries.get(i));
-                if (run(backend, false, erasure::isIn))
+                if (run(backend, false, (rows) -> erasure.isIn(rows, hasUndone)))
                 {
                     found++;
                 }
@@ -73,7 +74,8 @@ final class AccountErasures
         int applied = 0;
         for (int i = 0; i < lacking.size(); i++)
         {
-            applied += run(backend, true, lacking.get(i)::applyTo) ? 1 : 0;
+            final AccountErasure erasure = lacking.get(i);
+            applied += run(backend, true, (rows) -> erasure.applyTo(rows, hasUndone)) ? 1 : 0;
             if ((i + 1) % PROGRESS_STEP == 0)
             {
                 warnings.accept("checked " + (i + 1) + " of " + lacking.size() + " changes in the record of erasures");

@@ -43,9 +43,16 @@ final class Revocations
     /** Raises the key epoch of a locked account. @param code the reason that the player receives. */
     static void record(final AccountRows rows, final AccountRow account, final RefusalCode code, final long nowMs)
     {
-        rows.setNumbers(account.id(), Map.of(AccountNumber.REVOKED_MS, nowMs));
+        // The record of erasures needs a time that never goes back, also if the clocks of the nodes differ.
+        rows.setNumbers(account.id(), Map.of(AccountNumber.REVOKED_MS, Math.max(nowMs, lastMsOf(rows, account.id()))));
         rows.set(account.id(), "key_epoch", account.keyEpoch() + 1);
         rows.addRevocation(account.id(), account.keyEpoch() + 1, code);
+    }
+
+    /** Returns the time of the last revocation of an account, or 0. */
+    static long lastMsOf(final AccountRows rows, final long accountId)
+    {
+        return AccountNumber.REVOKED_MS.in(rows.numbers(accountId));
     }
 
     /** Sends the revocation of one account at once. If that fails, {@link #sendAll} sends it later. */

@@ -127,6 +127,19 @@ public final class ErasureRecord
         }
     }
 
+    /** True if an operator has withdrawn the entries of some period. @throws CodedException FILE_UNWRITABLE. */
+    public boolean hasUndonePeriod()
+    {
+        try
+        {
+            return !files.list(ErasureFiles.UNDONE).isEmpty();
+        }
+        catch (final IOException ex)
+        {
+            throw failure("read", ex);
+        }
+    }
+
     private static long[] numbersOf(final String line)
     {
         try

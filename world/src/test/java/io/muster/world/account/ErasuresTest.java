@@ -206,6 +206,41 @@ class ErasuresTest
     }
 
     @Test
+    void shouldRepeatLaterChangesInABackupFromAnUndonePeriod() throws Exception
+    {
+        final long ada = ask(NONE, world.signUp("Ada")).accountId();
+        backUp();
+        final Instant from = Instant.ofEpochMilli(world.nowMs.addAndGet(1_000));
+        IntStream.range(0, 3).forEach((_) -> operator().logOut(ada).join());
+        backUp("newer.db");
+        new ErasureFiles(world.erasures).undo(from, from);
+        world.nowMs.addAndGet(1_000);
+        restore();
+        operator().logOut(ada).join();
+        world.nowMs.incrementAndGet();
+        ask(NONE, world.changePassword(ask(NONE, world.password("Ada", PASSWORD)), PASSWORD, NEW_PASSWORD));
+
+        restore("newer.db");
+
+        ask(RefusalCode.CREDENTIAL_WRONG, world.password("Ada", PASSWORD));
+    }
+
+    @Test
+    void shouldRepeatNothingAfterAnUndoIfTheClockWentBack()
+    {
+        final long ada = ask(NONE, world.signUp("Ada")).accountId();
+        new ErasureFiles(world.erasures).undo(Instant.EPOCH, Instant.EPOCH);
+        operator().setPassword(ada, NEW_PASSWORD).join();
+        world.nowMs.addAndGet(-5_000);
+        operator().logOut(ada).join();
+
+        node = world.start();
+
+        ask(NONE, world.password("Ada", NEW_PASSWORD));
+        assertEquals(List.of(), node.warnings);
+    }
+
+    @Test
     void shouldSkipACutLineAndRefuseAMarkWithoutTimes() throws Exception
     {
         final Answer ada = ask(NONE, world.signUp("Ada"));
@@ -271,17 +306,27 @@ class ErasuresTest
 
     private void backUp() throws SQLException
     {
+        backUp("copy.db");
+    }
+
+    private void backUp(final String name) throws SQLException
+    {
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("accounts.db")))
         {
-            connection.createStatement().execute("VACUUM INTO '" + directory.resolve("copy.db") + "'");
+            connection.createStatement().execute("VACUUM INTO '" + directory.resolve(name) + "'");
         }
     }
 
     private void restore() throws IOException
     {
+        restore("copy.db");
+    }
+
+    private void restore(final String name) throws IOException
+    {
         world.stopNodes();
         Files.deleteIfExists(directory.resolve("accounts.db-wal"));
-        Files.copy(directory.resolve("copy.db"), directory.resolve("accounts.db"), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(directory.resolve(name), directory.resolve("accounts.db"), StandardCopyOption.REPLACE_EXISTING);
         node = world.start("mail.url", "print");
     }
 
