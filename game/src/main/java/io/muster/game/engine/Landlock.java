@@ -14,8 +14,8 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 /**
- * A program that restricts itself with Linux's Landlock, and then becomes another program. Its arguments are the paths
- * to read, {@code --}, the paths to write, {@code --}, and the command.
+ * A program that restricts itself with Linux's Landlock and a {@link ModeFilter}, and then becomes another program.
+ * Its arguments are the paths to read, {@code --}, the paths to write, {@code --}, and the command.
  * <p>
  * Landlock needs no privilege and no namespace, so it works in containers and in hardened units. This is a process of
  * its own, since a restricted thread of the node would pass the restriction on to the threads that it starts. The class
@@ -36,6 +36,8 @@ final class Landlock
 
     private static final long CLOSE_AT_EXEC = 4;
     private static final long SET_NO_NEW_PRIVS = 38;
+    private static final long SET_SECCOMP = 22;
+    private static final long SECCOMP_FILTER = 2;
     private static final long CAPABILITIES_VERSION = 0x2008_0522;
     private static final long O_PATH = 0x20_0000;
     /** Execute, read files, and list folders. */
@@ -78,6 +80,9 @@ final class Landlock
         all.subList(0, all.indexOf(END)).forEach((path) -> allow(rules, path, READ));
         rest.subList(0, rest.indexOf(END)).forEach((path) -> allow(rules, path, rights & ~NEVER));
         require(call("prctl", SET_NO_NEW_PRIVS, 1, 0, 0, 0));
+        // The filter comes first, since Landlock may hide the file of its class.
+        final long[] filter = ModeFilter.program();
+        require(call("prctl", SET_SECCOMP, SECCOMP_FILTER, words(filter.length, words(filter)), 0, 0));
         require(call("syscall", RESTRICT_SELF, rules, 0, 0, 0));
         // A node of root must not pass on its capabilities.
         require(call("capset", words(CAPABILITIES_VERSION), words(0, 0, 0), 0, 0, 0));

@@ -2,6 +2,7 @@ package io.muster.game.engine;
 
 import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.platform.FileModes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,21 @@ class IsolationTest
         server.kill();
         assertEquals(List.of("cat map", "echo > ~/new", "cat ../tools/table", "cat /etc/passwd", "ls /usr/bin"),
             server.output.lines(20));
+    }
+
+    @Test
+    void shouldKeepTheModesOfFilesAndLetAServerCopyAProgram() throws IOException
+    {
+        final ServerProcess server = start("""
+            chmod 666 ../tools/admin.token map
+            node -e 'fs.fchmodSync(fs.openSync("map"), 0); fs.copyFileSync("/bin/echo", os.homedir() + "/echo")'
+            ~/echo copied""");
+
+        Await.until(60, () -> "the end", server.output::hasEnded);
+        server.kill();
+        assertEquals(List.of("copied"), server.output.lines(20));
+        assertEquals("rw-------", FileModes.of(root.resolve("tools/admin.token")));
+        assertEquals("rw-r--r--", FileModes.of(root.resolve("build/map")));
     }
 
     @Test
