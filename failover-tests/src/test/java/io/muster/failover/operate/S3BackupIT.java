@@ -6,7 +6,6 @@ import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.disk.FileTrees;
 import io.muster.operations.local.PortBlock;
-import io.muster.replay.backup.BackupFolder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,9 +62,10 @@ class S3BackupIT
             addALargeDatabase(operator.data());
             relay.cutAfter(CUT_BYTES);
             store.awaitReady();
-            server.start("--first-port " + ports.port(0) + " --set server.backupInterval=15s" +
+            final String uploading = "--first-port " + ports.port(0) +
                 " --set server.backupsKept=1 --set server.s3.url=" + URL + " --set server.s3.endpoint=" + relay.url() +
-                " --set server.s3.credentials=s3.keys --set server.s3.recipient=" + keys.getPublic()).awaitReady();
+                " --set server.s3.credentials=s3.keys --set server.s3.recipient=" + keys.getPublic();
+            server.start(uploading + " --set server.backupInterval=15s").awaitReady();
             final long cheaterId = new HeroAccount(operator).id();
             hero.earnACoin();
 
@@ -85,12 +85,14 @@ class S3BackupIT
             operator.run("backup upload data/backups --keep 1 --to " + URL + s3);
             expectOneBackup(store);
 
-            final Path uploaded = new BackupFolder(operator.data().resolve("backups")).newest();
             server.start("--first-port " + ports.port(0)).awaitReady();
             assertTrue(operator.run("status").contains("MusterBackupsLocal"));
+            server.down();
+
+            // No backup is due, so only the stop brings the ban into the bucket.
+            server.start(uploading).awaitReady();
             operator.run("account ban " + cheaterId + " --reason cheats --yes");
             server.down();
-            operator.run("backup upload " + uploaded + " --to " + URL + s3);
 
             FileTrees.delete(operator.data());
             final String restored = operator.run("restore " + URL + " --into data --members 0=127.0.0.1:" +

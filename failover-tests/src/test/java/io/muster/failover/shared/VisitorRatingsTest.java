@@ -59,10 +59,16 @@ class VisitorRatingsTest
         assertEquals(1_662, ratingOf(players.restart(new Identity("Vic", identity.clientId(), ""))));
 
         final NodeSpec node = operator.cluster().nodes(ProcessKind.MATCH).getFirst().spec();
-        final String backup = operator.run("backup run --to " + folder.resolve("backups") + " --ratings http://" +
-            node.host() + ":" + node.statusPort()).lines().findFirst().orElseThrow().split(" ")[1];
-        assertTrue(hasTheWin(Path.of(backup, "ratings/ratings.txt")));
+        assertTrue(hasTheWin(backUpRatings(folder, "--ratings http://" + node.host() + ":" + node.statusPort())));
+        // A settings file names no directory of ratings, so the command asks a node of the hosts file beside it.
+        assertTrue(hasTheWin(backUpRatings(folder, "--config data/conf/master-0.conf --without-store")));
         operator.run("queue delete rated");
+    }
+
+    private Path backUpRatings(final Path folder, final String options)
+    {
+        return Path.of(operator.run("backup run --to " + folder.resolve("backups") + " " + options)
+            .lines().findFirst().orElseThrow().split(" ")[1], "ratings/ratings.txt");
     }
 
     private static boolean hasTheWin(final Path ratings)
