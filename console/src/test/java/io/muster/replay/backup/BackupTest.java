@@ -49,6 +49,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 /** Damaged backups are detected, and are refused before anything is written. */
 @Tag("simulation")
@@ -265,6 +266,7 @@ class BackupTest
         Files.createDirectory(dir.resolve("store.before-1000000000000.kept"));
         final List<String> lines = new ArrayList<>();
 
+        AsideDirectories.deleteExpired(dir, later, Assertions::fail);
         AsideDirectories.deleteExpired(dir, later.minus(Duration.ofDays(2)), Assertions::fail);
         AsideDirectories.deleteExpired(dir, later, lines::add);
 

@@ -6,6 +6,7 @@ import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.disk.FileTrees;
 import io.muster.operations.local.PortBlock;
+import io.muster.replay.restore.AsideDirectories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.KeyPair;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -100,6 +102,8 @@ class S3BackupIT
             assertTrue(restored.contains("Lacks     the settings and the secrets"), restored);
             assertFalse(Files.exists(operator.data().resolve("download.partial")));
             final Path expired = Files.createDirectory(operator.data().resolve("store.before-1000000000000"));
+            Files.setLastModifiedTime(Files.createFile(expired.resolve(AsideDirectories.NOTICE)),
+                FileTime.fromMillis(0));
             server.start("--first-port " + ports.port(0)).awaitReady();
             Await.until(Operator.COMMAND_S, server::log, () -> !Files.exists(expired));
             assertEquals(1, hero.coins());

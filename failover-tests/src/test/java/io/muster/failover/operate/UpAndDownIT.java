@@ -11,6 +11,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.operations.local.PortBlock;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.operate.OperationClient;
+import io.muster.replay.restore.AsideDirectories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,6 +70,8 @@ class UpAndDownIT
         final HeroAccount hero = new HeroAccount(operator);
         hero.earnACoin();
         final Path expired = Files.createDirectory(folder.resolve("data/store.before-1000000000000"));
+        Files.setLastModifiedTime(Files.createFile(expired.resolve(AsideDirectories.NOTICE)),
+            FileTime.fromMillis(0));
         final JsonNode backup = new ObjectMapper().readTree(operator.run("backup run --to backups --json"));
         assertEquals("[\"store/accounts.db\",\"store/store.db\"]", backup.path("databases").toString());
         assertFalse(Files.exists(expired));

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,7 +19,10 @@ public final class AsideDirectories
 {
     public static final int KEPT_DAYS = 30;
 
-    private static final Pattern NAME = Pattern.compile("(?:store|spool|master-\\d+)\\.before-(\\d{13})");
+    /** The time begins with this file, since earlier releases have kept such directories for ever. */
+    public static final String NOTICE = "EXPIRES.txt";
+
+    private static final Pattern NAME = Pattern.compile("(?:store|spool|master-\\d+)\\.before-\\d{13}");
 
     private AsideDirectories()
     {
@@ -39,10 +41,18 @@ public final class AsideDirectories
         for (final String name : Objects.requireNonNullElse(parent.toFile().list(), new String[0]))
         {
             final Path dir = parent.resolve(name);
-            final Matcher aside = NAME.matcher(name);
             try
             {
-                if (aside.matches() && Long.parseLong(aside.group(1)) < limitMs && isUnusedSince(dir, limitMs))
+                if (!NAME.matcher(name).matches() || !Files.isDirectory(dir, LinkOption.NOFOLLOW_LINKS))
+                {
+                    continue;
+                }
+                if (!Files.exists(dir.resolve(NOTICE)))
+                {
+                    Files.writeString(dir.resolve(NOTICE), "Muster deletes this directory " + KEPT_DAYS +
+                        " days after its last change. To keep it, give it another name.\n");
+                }
+                else if (isUnusedSince(dir, limitMs))
                 {
                     FileTrees.delete(dir);
                     log.accept("Deleted " + dir + ", which a restore set aside more than " + KEPT_DAYS + " days ago");
@@ -55,13 +65,12 @@ public final class AsideDirectories
         }
     }
 
-    /** An operator may have gone back by naming the directory in the settings. The target of a link is not ours. */
+    /** An operator may have gone back by naming the directory in the settings. */
     private static boolean isUnusedSince(final Path dir, final long limitMs) throws IOException
     {
         try (Stream<Path> paths = Files.walk(dir))
         {
-            return Files.isDirectory(dir, LinkOption.NOFOLLOW_LINKS) &&
-                paths.filter(Files::isRegularFile).allMatch((file) -> file.toFile().lastModified() < limitMs);
+            return paths.filter(Files::isRegularFile).allMatch((file) -> file.toFile().lastModified() < limitMs);
         }
     }
 }
