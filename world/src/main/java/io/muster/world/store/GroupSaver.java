@@ -130,7 +130,7 @@ final class GroupSaver
             final Object[] firstKept = sql.first(
                 "SELECT " + key + rows + " ORDER BY " + key + " LIMIT 1 OFFSET " + ERASED_ROWS_MAX,
                 (row) -> key.contains(",") ?
-                new Object[]{ row.getObject(1), row.getObject(2) } : new Object[]{ row.getObject(1) });
+                    new Object[]{ row.getObject(1), row.getObject(2) } : new Object[]{ row.getObject(1) });
             if (firstKept == null)
             {
                 sql.update("DELETE" + rows);

@@ -743,7 +743,7 @@ abstract class StoreContract
         write(put("a", ABSENT, "stick"));
         assertEquals(List.of("a@1=stick"),
             textsOf(store.read(
-            new Read(owner, 1, Set.of(SAVES, hero, StoreLimits.SERVICES), null, Set.of(SAVES), Map.of())).join()));
+                new Read(owner, 1, Set.of(SAVES, hero, StoreLimits.SERVICES), null, Set.of(SAVES), Map.of())).join()));
 
         assertTrue(otherNode.commit(Commit.of(owner, put("a", 1, "sword"))).join().isWatched());
         assertTrue(write(Change.delete(SAVES, "a", 2)).isWatched());
