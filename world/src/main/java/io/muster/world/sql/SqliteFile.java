@@ -87,6 +87,8 @@ final class SqliteFile
         System.getProperties().putIfAbsent("org.sqlite.tmpdir", ScratchDirectory.ofSystem().toString());
         final SQLiteConfig config = new SQLiteConfig();
         config.resetOpenMode(SQLiteOpenMode.CREATE);
+        // The driver has its own lock for each connection.
+        config.setOpenMode(SQLiteOpenMode.NOMUTEX);
         config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
         // On macOS a plain sync leaves the data in the cache of the disk. Other systems ignore this.
         config.enableFullSync(true);

@@ -13,16 +13,21 @@ final class AppendOperation extends ListWrite
     private final Retention retention;
     private final List<NewEntry> entries;
     private final int bytesMax;
+    private final int spareMax;
 
     AppendOperation(final ListKey list, final Retention retention, final List<NewEntry> entries)
     {
-        this(list, retention, entries, ListEntry.BYTES_MAX);
+        this(list, retention, entries, ListEntry.BYTES_MAX, 0);
     }
 
-    AppendOperation(final ListKey list, final Retention retention, final List<NewEntry> entries, final int bytesMax)
+    /** @param spareMax the entries beyond the limit that stay until they are dropped together. */
+    AppendOperation(
+        final ListKey list, final Retention retention, final List<NewEntry> entries, final int bytesMax,
+        final int spareMax)
     {
         super(list);
         this.bytesMax = bytesMax;
+        this.spareMax = spareMax;
         this.retention = retention;
         this.entries = List.copyOf(entries);
     }
@@ -61,7 +66,8 @@ final class AppendOperation extends ListWrite
         result = new ListOutcome(
             RefusalCode.NONE, entries.stream().map((entry) -> byId.get(entry.id())).toList(), !added.isEmpty());
         final long last = head.last() + added.size();
-        final long first = Math.max(head.first(), last - retention.entriesMax() + 1);
+        final long kept = last - retention.entriesMax() + 1;
+        final long first = kept - head.first() > spareMax ? kept : head.first();
         return added.isEmpty() ? null : new ListChanges(name, new ListHead(first, last, head.seen(), expiresMs), added);
     }
 

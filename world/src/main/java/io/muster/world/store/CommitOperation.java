@@ -8,41 +8,46 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The rules for the receipt, the reads and the held collections of a commit. */
 final class CommitOperation extends Operation<CommitOutcome>
 {
+    /** Dropping one receipt with each call would change two more pages of the database each time. */
+    private static final int SPARE_RECEIPTS_MAX = 32;
+
     private final Commit commit;
     private final long holderLostAfterMs;
     private final List<Change> changes;
     private final RefusalCode formCode;
 
     /** The collections of games and services that the commit changes. */
-    private final Set<Long> changed;
+    private final Set<Long> changed = new HashSet<>();
 
     /** Null without a receipt. */
     private final AppendOperation append;
+    private int bytes;
 
     CommitOperation(final Commit commit, final long holderLostAfterMs)
     {
         super(commit.owner(), Kind.WRITE);
         this.commit = commit;
         this.holderLostAfterMs = holderLostAfterMs;
-        changes = commit.allChanges();
-        formCode = WriteDraft.checkForm(changes);
-        changed = changes().filter((it) -> it.kind() != ChangeKind.ADD && !StoreLimits.isInternal(it.collection()))
-            .map(Change::collection).collect(Collectors.toSet());
+        formCode = WriteDraft.checkForm(commit.allChanges());
+        changes = formCode == RefusalCode.NONE ? commit.allChanges() : List.of();
+        for (final Change it : changes)
+        {
+            if (it.kind() != ChangeKind.ADD && !StoreLimits.isInternal(it.collection()))
+            {
+                changed.add(it.collection());
+            }
+            bytes += it.contents().length;
+        }
         final Commit.Receipt receipt = commit.receipt();
         append = receipt == null ? null : new AppendOperation(new ListKey(owner, receipt.list()), receipt.retention(),
             commit.chain().map((it) -> it.receipt().entry()).toList(),
-            StoreLimits.RESULT_BYTES_MAX + ListEntry.BYTES_MAX);
-    }
-
-    private Stream<Change> changes()
-    {
-        return formCode == RefusalCode.NONE ? changes.stream() : Stream.empty();
+            StoreLimits.RESULT_BYTES_MAX + ListEntry.BYTES_MAX,
+            Math.min(SPARE_RECEIPTS_MAX, receipt.retention().entriesMax() / 8));
+        bytes += append == null ? 0 : append.bytes();
     }
 
     @Override
@@ -55,14 +60,22 @@ final class CommitOperation extends Operation<CommitOutcome>
             collections.add(StoreLimits.SERVICES);
         }
         final Set<DocumentKey> documents = new HashSet<>();
-        final Set<String> assets = new HashSet<>(reads.balances().keySet());
+        final Set<String> assets = reads.hasAllBalances() ? null : new HashSet<>(reads.balances().keySet());
         reads.documents().forEach((it) -> documents.add(new DocumentKey(it.collection(), it.name())));
-        changes().filter((it) -> it.kind() != ChangeKind.ADD)
-            .forEach((it) -> documents.add(new DocumentKey(it.collection(), it.name())));
-        changes().filter((it) -> it.kind() == ChangeKind.ADD).forEach((it) -> assets.add(it.name()));
+        for (final Change it : changes)
+        {
+            if (it.kind() != ChangeKind.ADD)
+            {
+                documents.add(new DocumentKey(it.collection(), it.name()));
+            }
+            else if (assets != null)
+            {
+                assets.add(it.name());
+            }
+        }
         documents.removeIf((it) -> collections.contains(it.collection()));
-        return new OwnerQuery(List.of(), documents, collections, reads.hasAllBalances() ? null : assets, 0, 0,
-            append == null ? null : append.query().list());
+        return new OwnerQuery(
+            List.of(), documents, collections, assets, 0, 0, append == null ? null : append.query().list());
     }
 
     @Override
@@ -160,7 +173,7 @@ final class CommitOperation extends Operation<CommitOutcome>
     @Override
     int bytes()
     {
-        return changes().mapToInt((it) -> it.contents().length).sum() + (append == null ? 0 : append.bytes());
+        return bytes;
     }
 
     @Override

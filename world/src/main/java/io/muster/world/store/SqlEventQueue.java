@@ -102,10 +102,16 @@ final class SqlEventQueue implements EventQueue
     @Override
     public void remove(final String sink, final List<EventRow> rows)
     {
+        // A run of ids without a gap has no row that the reader has not seen.
+        final List<Object[]> runs = new ArrayList<>();
+        for (final EventRow row : rows)
+        {
+            final boolean continues = !runs.isEmpty() && runs.getLast()[1].equals(row.id() - 1);
+            runs.add(new Object[]{ continues ? runs.removeLast()[0] : row.id(), row.id() });
+        }
         database.write((sql) ->
         {
-            sql.batch("DELETE FROM store_events WHERE id = ?",
-                rows.stream().map((row) -> new Object[]{ row.id() }).toList());
+            sql.batch("DELETE FROM store_events WHERE id BETWEEN ? AND ?", runs);
             return null;
         });
     }

@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -456,6 +457,20 @@ abstract class StoreContract
         assertEquals(Set.of(SAVES), state.partial());
         assertEquals(Set.of("d9", "main"), state.documents().stream().map(Document::name).collect(Collectors.toSet()));
         assertEquals('9', Document.find(state.documents(), SAVES, "d9").contents()[0]);
+    }
+
+    @Test
+    void shouldKeepTheLastReceiptsAndDropOlderOnesTogether()
+    {
+        final IntFunction<Boolean> isRepeat = (id) -> store.commit(Commit.of(owner).with(new Commit.Receipt(
+            "calls", new Retention(16, Retention.FOR_EVER), new NewEntry(id, new byte[1])))).join().earlier() != null;
+
+        for (int id = 1; id <= 40; id++)
+        {
+            assertEquals(List.of(false, true), List.of(isRepeat.apply(id), isRepeat.apply(Math.max(1, id - 15))));
+        }
+
+        assertEquals(16, store.page(new ListKey(owner, "calls"), ListRange.after(0, 50)).join().entries().size());
     }
 
     @Test
