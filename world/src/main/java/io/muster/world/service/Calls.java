@@ -33,8 +33,10 @@ final class Calls
     /** Submits work of one owner. @return the replies to the first requests, as from a {@link CallBatch}. */
     CompletableFuture<List<Reply>> submit(final List<Request> requests)
     {
-        final long lane = requests.getFirst().isCheck() ? --lastCheckLane : requests.getFirst().owner();
-        final CompletableFuture<List<Reply>> earlier = lanes.resultOf(lane, requests);
+        final Request first = requests.getFirst();
+        final long lane = first.isCheck() ? --lastCheckLane : first.owner();
+        final CompletableFuture<List<Reply>> earlier =
+            lanes.resultOf(lane, (it) -> it.getFirst().receipt() == first.receipt() && it.equals(requests));
         if (earlier != null)
         {
             return earlier;

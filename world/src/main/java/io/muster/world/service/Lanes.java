@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * A queue for each owner. The items of one owner are served in their order, and those of different owners side by side.
@@ -84,10 +85,10 @@ final class Lanes<T, R>
         });
     }
 
-    /** Returns the result of an equal item that is in a lane, or null. */
-    CompletableFuture<R> resultOf(final long owner, final T item)
+    /** Returns the result of the first item of a lane that passes a test, or null. */
+    CompletableFuture<R> resultOf(final long owner, final Predicate<T> test)
     {
-        return size(owner) == 0 ? null : lanes.get(owner).stream().filter((it) -> it.item.equals(item))
+        return size(owner) == 0 ? null : lanes.get(owner).stream().filter((it) -> test.test(it.item))
             .map(Waiting::result).findFirst().orElse(null);
     }
 

@@ -38,7 +38,7 @@ class LanesTest
         assertEquals("[[a], [x], [b, c], [c, d]]", served.toString());
         assertEquals(List.of("A", "B", "", ""), results.stream().map((it) -> it.getNow("")).toList());
         assertEquals(List.of(2, 2, 1), List.of(lanes.size(), lanes.size(1), lanes.owners()));
-        assertSame(results.get(3), lanes.resultOf(1, "d"));
+        assertSame(results.get(3), lanes.resultOf(1, "d"::equals));
     }
 
     @Test
