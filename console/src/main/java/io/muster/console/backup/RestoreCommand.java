@@ -46,8 +46,8 @@ import java.util.Optional;
     name = "restore",
     header = "Start a new cluster from a backup.",
     description = {
-        "Replays the backup first, and writes nothing if it is damaged. It renames directories that are in the" +
-            " way. A server or `backup run` deletes them after " + AsideDirectories.KEPT_DAYS + " days.",
+        "Replays the backup first, and writes nothing if it is damaged. What it sets aside is kept " +
+            AsideDirectories.KEPT_DAYS + " days.",
         "",
         "The new cluster has a history of its own: players sign in again, games that were running are over, and" +
             " masters with data of the earlier cluster cannot join it. Settings, operations and the numbering of" +

@@ -1,5 +1,6 @@
 package io.muster.replay.restore;
 
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.disk.FileTrees;
 
 import java.io.IOException;
@@ -49,7 +50,7 @@ public final class AsideDirectories
                 }
                 if (!Files.exists(dir.resolve(NOTICE)))
                 {
-                    Files.writeString(dir.resolve(NOTICE), "Muster deletes this directory " + KEPT_DAYS +
+                    DurableFiles.write(dir.resolve(NOTICE), "Muster deletes this directory " + KEPT_DAYS +
                         " days after its last change. To keep it, give it another name.\n");
                 }
                 else if (isUnusedSince(dir, limitMs))

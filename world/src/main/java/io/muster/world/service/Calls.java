@@ -14,7 +14,7 @@ final class Calls
     private static final int LANE_CALLS_MAX = 16;
     private static final int SHARED_LANE_CALLS_MAX = 1_024;
 
-    private final Lanes<List<Request>, List<Reply>> lanes = new Lanes<>(CallBatch.CALLS_MAX, this::serve);
+    private final OwnerLanes<List<Request>, List<Reply>> lanes = new OwnerLanes<>(CallBatch.CALLS_MAX, this::serve);
     /** A check changes nothing, so it has no place in the order, and each gets a lane of its own. */
     private long lastCheckLane;
     private final ServiceParts parts;

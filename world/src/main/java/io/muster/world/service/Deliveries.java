@@ -32,7 +32,7 @@ final class Deliveries
     /** The commits of one owner whose work is done together, and then deleted by one commit. */
     private static final int COMMITS_MAX = 16;
 
-    private final Lanes<List<Change>, Void> lanes = new Lanes<>(COMMITS_MAX, this::serve);
+    private final OwnerLanes<List<Change>, Void> lanes = new OwnerLanes<>(COMMITS_MAX, this::serve);
     private final Set<String> underWay = new HashSet<>();
     private final ServiceParts parts;
 

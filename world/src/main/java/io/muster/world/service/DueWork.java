@@ -25,7 +25,7 @@ final class DueWork
     private static final long LOAD_REPLY_MS = 500;
 
     /** An item is true if work may have stopped waiting for a seat or for room. A slow owner holds up no search. */
-    private final Lanes<Boolean, Void> rounds = new Lanes<>(Integer.MAX_VALUE, this::serve);
+    private final OwnerLanes<Boolean, Void> rounds = new OwnerLanes<>(Integer.MAX_VALUE, this::serve);
     private final Map<Long, CompletableFuture<?>> betweenSeats = new HashMap<>();
     private final ServiceParts parts;
 

@@ -26,7 +26,7 @@ final class Inboxes
     private static final Commit.Reads IS_OPEN = Commit.Reads.of(new Books(List.of()).get(Books.CLOSED));
 
     /** One commit of an inbox is at the store at a time. More would delay the owner's calls, which queue there. */
-    private final Lanes<Task, Boolean> lanes = new Lanes<>(ListEntry.APPENDED_MAX, this::store);
+    private final OwnerLanes<Task, Boolean> lanes = new OwnerLanes<>(ListEntry.APPENDED_MAX, this::store);
     private final ServiceParts parts;
 
     Inboxes(final ServiceParts parts)

@@ -48,7 +48,7 @@ final class WorkRound
     private long startMs;
     private int untried;
     private int repeats;
-    /** What has refused one send, such as a seat, may refuse each batch, whose runs would all be in vain. */
+    /** The cause of one refusal, such as a seat, may refuse each batch, whose runs would all be in vain. */
     private boolean hasPutOff;
 
     /**

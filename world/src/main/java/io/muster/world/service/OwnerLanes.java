@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * A queue for each owner. The items of one owner are served in their order, and those of different owners side by side.
  * Items that have queued up meanwhile are served together, so a busy owner needs fewer commits.
  */
-final class Lanes<T, R>
+final class OwnerLanes<T, R>
 {
     private final Map<Long, Deque<Waiting<T, R>>> lanes = new HashMap<>();
     private final int groupMax;
@@ -34,7 +34,7 @@ final class Lanes<T, R>
     {
     }
 
-    Lanes(final int groupMax, final Server<T, R> server)
+    OwnerLanes(final int groupMax, final Server<T, R> server)
     {
         this.groupMax = groupMax;
         this.server = server;

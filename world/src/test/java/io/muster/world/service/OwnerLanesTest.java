@@ -13,11 +13,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-class LanesTest
+class OwnerLanesTest
 {
     private final List<List<String>> served = new ArrayList<>();
     private final Queue<CompletableFuture<List<String>>> open = new ArrayDeque<>();
-    private final Lanes<String, String> lanes = new Lanes<>(2, (owner, head) ->
+    private final OwnerLanes<String, String> lanes = new OwnerLanes<>(2, (owner, head) ->
     {
         final CompletableFuture<List<String>> results = new CompletableFuture<>();
         served.add(head);
