@@ -1,5 +1,6 @@
 package io.muster.world.store;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.world.SlotTable;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.sql.DatabaseUrl;
@@ -28,6 +29,7 @@ final class SqlBackend implements Backend
     final int number;
 
     private final boolean isSqlite;
+    private final IntSupplier level;
     private final SqlEventQueue events;
 
     /** The random id of this database; that of the first shard is the id of the store. */
@@ -45,6 +47,7 @@ final class SqlBackend implements Backend
     {
         this.number = number;
         this.id = id;
+        this.level = level;
         isSqlite = url.product() == DatabaseUrl.Product.SQLITE;
         database = new SqlDatabase(url, password, writers() + Shard.READERS + SPARE_CONNECTIONS +
             2 * outlets.sinks().size(), level);
@@ -147,7 +150,7 @@ final class SqlBackend implements Backend
             final OwnerChanges changes = operation.apply(rows.get(operation.owner));
             if (operation instanceof EraseOperation erasure)
             {
-                erasure.hasMoreRows = GroupSaver.deleteRowsOf(sql, erasure.owner);
+                erase(sql, erasure);
             }
             if (changes != null)
             {
@@ -157,6 +160,16 @@ final class SqlBackend implements Backend
         }
         saver.save(sql);
         return SqlEventQueue.insert(sql, eventRows);
+    }
+
+    /** A node of 0.5 that repeats an erasure takes the tombstone for its end, so until then there are no parts. */
+    private void erase(final Sql sql, final EraseOperation erasure) throws SQLException
+    {
+        do
+        {
+            erasure.hasMoreRows = GroupSaver.deleteRowsOf(sql, erasure.owner);
+        }
+        while (erasure.hasMoreRows && level.getAsInt() < Capability.ONE_BEHAVIOUR.level());
     }
 
     private static void queueSlots(

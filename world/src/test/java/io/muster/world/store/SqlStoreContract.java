@@ -14,6 +14,8 @@ import io.muster.world.sql.SqlDatabase;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigInteger;
 import java.sql.SQLException;
@@ -164,29 +166,32 @@ abstract class SqlStoreContract extends StoreContract
         assertEquals(WriteResult.STORED, writeUntilKnown(node, grant(1, 1)).result());
     }
 
-    @Test
-    void shouldLeaveNoRowOfAnErasedOwnerButItsTombstone()
+    @ParameterizedTest
+    @ValueSource(ints = { 7, 8 })
+    void shouldLeaveNoRowOfAnErasedOwnerButItsTombstone(final int level)
     {
-        write(put("a", 0, "one"), Change.add("coins", 5, ""));
-        append(store, 1);
-        store.commit(Commit.of(owner, kinds(0, 3 * GroupSaver.ERASED_ROWS_MAX))).join();
-        store.commit(Commit.of(owner, IntStream.range(0, 2 * GroupSaver.ERASED_ROWS_MAX)
+        final DatabaseStore node = open(newDatabase(), password());
+        opened.add(node);
+        node.followLevel(() -> level);
+        node.write(new Write(owner, WRITER, 1, 0, 0, false, List.of(put("a", 0, "one"), Change.add("coins", 5, ""))))
+            .join();
+        append(node, 1);
+        node.commit(Commit.of(owner, kinds(0, 3 * GroupSaver.ERASED_ROWS_MAX))).join();
+        node.commit(Commit.of(owner, IntStream.range(0, 2 * GroupSaver.ERASED_ROWS_MAX)
             .mapToObj((i) -> Change.put(StoreLimits.INBOX, "d" + i, 0, new byte[0])).toList())).join();
 
         // One transaction, as before a crash.
-        backendOf((DatabaseStore)store, 0).run(List.of(new EraseOperation(owner)), true);
-        assertEquals(2 * GroupSaver.ERASED_ROWS_MAX + 1,
-            valueOf(sqlOf((DatabaseStore)store), "SELECT count(*) FROM store_ledger WHERE owner = " + owner));
-        assertEquals(List.of(), store.ledger(owner, Long.MAX_VALUE, 9).join());
-        assertEquals(List.of(), ((DatabaseStore)store).audit().examples().stream()
-            .filter((it) -> it.startsWith("owner " + owner + " ")).toList());
+        backendOf(node, 0).run(List.of(new EraseOperation(owner)), true);
+        assertEquals(level == 7 ? 0 : 2 * GroupSaver.ERASED_ROWS_MAX + 1,
+            valueOf(sqlOf(node), "SELECT count(*) FROM store_ledger"));
+        assertEquals(List.of(), node.ledger(owner, Long.MAX_VALUE, 9).join());
+        assertEquals(List.of(), node.audit().examples());
 
-        store.erase(owner).join();
+        node.erase(owner).join();
 
         for (final String table : StoreSchema.OWNED_TABLES)
         {
-            assertEquals(0, valueOf(
-                sqlOf((DatabaseStore)store), "SELECT count(*) FROM " + table + " WHERE owner = " + owner));
+            assertEquals(0, valueOf(sqlOf(node), "SELECT count(*) FROM " + table));
         }
     }
 
