@@ -10,12 +10,14 @@ import io.muster.game.Saved;
 import io.muster.game.limit.ListingIndex;
 import io.muster.game.limit.ListingIndex.Spot;
 import io.muster.world.store.Change;
+import io.muster.world.store.ListEntry;
 import io.muster.world.store.ListKey;
 import io.muster.world.store.NewEntry;
 import io.muster.world.store.Retention;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +38,14 @@ final class Listings
     /** Stored data depends on this number. */
     static final int PARTITIONS = 256;
 
+    private static final String LIST = "changes";
     private static final Retention CHANGES = new Retention(20_000, TimeUnit.DAYS.toMillis(1));
     /** The JSON of a page must fit into one fact. */
     private static final int PAGE_BYTES_MAX = 60_000;
     private static final ObjectReader TREES = Task.JSON.reader().with(DeserializationFeature.USE_LONG_FOR_INTS);
 
     private final Map<String, ListingCopy> copies = new HashMap<>();
+    private final OwnerLanes<NewEntry, Void> changes = new OwnerLanes<>(ListEntry.APPENDED_MAX, this::append);
     private final ServiceParts parts;
 
     /** A document of a partition, and an entry of the list. @param fields null if the owner is not listed. */
@@ -56,7 +60,7 @@ final class Listings
 
     static ListKey changesOf(final String collection)
     {
-        return new ListKey(Owners.ofService("listed " + collection), "changes");
+        return new ListKey(Owners.ofService("listed " + collection), LIST);
     }
 
     static long partitionOf(final String collection, final long number)
@@ -104,9 +108,18 @@ final class Listings
         return parts.commit(partitionOf(collection, owner), listed.fields == null ?
             Change.delete(StoreLimits.SERVICES, name, StoreLimits.ANY_VERSION) :
             Change.put(StoreLimits.SERVICES, name, StoreLimits.ANY_VERSION, Task.bytesOf(listed)))
-            .thenCompose((ignored) -> parts.store.append(changesOf(collection), CHANGES,
-            List.of(new NewEntry(parts.environment.nextId(), Task.bytesOf(listed)))))
-            .thenAccept((outcome) -> Futures.require(outcome.code()));
+            .thenCompose((ignored) -> changes.add(
+            changesOf(collection).owner(), new NewEntry(parts.environment.nextId(), Task.bytesOf(listed))));
+    }
+
+    /** All owners of a collection share its list of changes, so their entries share transactions. */
+    private CompletableFuture<List<Void>> append(final long listOwner, final List<NewEntry> entries)
+    {
+        return parts.store.append(new ListKey(listOwner, LIST), CHANGES, entries).thenApply((outcome) ->
+        {
+            Futures.require(outcome.code());
+            return Collections.nCopies(entries.size(), null);
+        });
     }
 
     /** Returns the listed document of an owner, or an empty text. A guild that has ended has none. */
