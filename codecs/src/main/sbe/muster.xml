@@ -5186,6 +5186,7 @@
         <field name="trigger" id="6" type="Trigger"/>
         <field name="resultBytesMax" id="70" type="int32" sinceVersion="7" description="What the caller can receive. 0 for a run with the rules of level 6"/>
         <field name="lacksBalances" id="71" type="BooleanType" sinceVersion="7" description="TRUE if the group has only some balances, then also with the amount 0"/>
+        <field name="isFromCopy" id="882" type="BooleanType" sinceVersion="8" description="TRUE if the data may be stale. A method that throws is then not reported, and the reply has VERSION_CONFLICT"/>
         <group name="balances" id="7" dimensionType="groupSizeEncoding">
             <field name="amount" id="8" type="int64"/>
             <data name="asset" id="9" type="keyString"/>

@@ -135,6 +135,7 @@ public final class WorldFeatures
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final DeclaredCollections collections = new DeclaredCollections();
+    private final Store store;
     private final Outbox outbox;
     private final AccountMessages accounts;
     private final EventPublisher events;
@@ -182,7 +183,7 @@ public final class WorldFeatures
         final ServiceEnvironment environment,
         final Consumer<String> warnings)
     {
-        final Store store = new ReportingStore(database, outbox);
+        store = new ReportingStore(database, outbox, (owner) -> services().onChanged(owner));
         this.outbox = outbox;
         this.accounts = accounts;
         this.events = events;
@@ -227,6 +228,12 @@ public final class WorldFeatures
         accounts.onAccepted();
         services.onAccepted();
         missing.restartScan();
+    }
+
+    /** Returns the store through which every change of an account must pass. */
+    Store store()
+    {
+        return store;
     }
 
     public Services services()

@@ -26,7 +26,6 @@ import io.muster.node.thread.ThreadSource;
 import io.muster.node.time.RunClock;
 import io.muster.world.account.AccountSettings;
 import io.muster.world.account.Accounts;
-import io.muster.world.asset.ReportingStore;
 import io.muster.world.chat.RemovedMessages;
 import io.muster.world.link.AeronWorldBackend;
 import io.muster.world.link.Outbox;
@@ -51,6 +50,7 @@ import io.muster.world.outside.OutsideSettings;
 import io.muster.world.service.ServiceEnvironment;
 import io.muster.world.sql.DatabaseUrl;
 import io.muster.world.store.DatabaseStore;
+import io.muster.world.store.Store;
 import io.muster.world.stream.EventPublisher;
 import io.muster.world.stream.SinkThreads;
 import io.muster.world.stream.StreamSettings;
@@ -151,7 +151,7 @@ public final class WorldNode implements Node
         stream.start(agent::isShipper, onFailure);
         final StatusPage page = resources.add(new StatusPage(node.status, counters, agent::isRegistered));
         final OperatorPages commands = new OperatorPages(page, agent::wasAccepted);
-        final ReportingStore reporting = new ReportingStore(store, outbox);
+        final Store reporting = features.store();
         new AccountPages(accounts.operations(), accounts.messages().profiles(), reporting).addTo(commands);
         new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations())
             .addTo(commands);

@@ -1,5 +1,6 @@
 package io.muster.game.call;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RunCallDecoder;
@@ -34,6 +35,7 @@ final class PendingRun
     final byte[] message;
     final int nodeId;
     final long requestId;
+    final boolean isFromCopy;
     final CallInput input;
     final Origin origin;
     final long arrivalNs;
@@ -49,7 +51,7 @@ final class PendingRun
 
     /** Null if the run has waited too long for a thread, and gets no reply. */
     CallResult result;
-    /** True if the result is a refusal of the lane, so that there is nothing to replay. */
+    /** True if the result is no outcome of the call, so that there is nothing to replay. */
     boolean isRefused;
 
     private final Consumer<PendingRun> onAnswered;
@@ -74,6 +76,7 @@ final class PendingRun
         this.onAnswered = onAnswered;
         nodeId = packet.nodeId();
         requestId = packet.requestId();
+        isFromCopy = packet.isFromCopy() == BooleanType.TRUE;
         input = CallMessages.inputOf(packet);
         origin = new Origin(input.account().id(), input.account().id() == 0 ? digest() : 0);
         arrivalNs = nowNs;

@@ -3,9 +3,11 @@ package io.muster.game.call;
 import io.muster.codecs.CallFaultedDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ServicesOfferedEncoder;
 import io.muster.game.report.HostListener;
 import io.muster.game.runner.CallEffect;
+import io.muster.game.runner.CallResult;
 import io.muster.game.runner.ServiceMethod;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.version.LoadedVersion;
@@ -183,6 +185,12 @@ public final class ServiceHost
         pending.remove(new RunId(run.nodeId, run.requestId));
         if (run.result != null)
         {
+            // Stale data may be the cause of a failure, so the world node reads the account and runs the method again.
+            if (run.isFromCopy && run.result.failure() != null && !run.isStopped())
+            {
+                run.result = new CallResult(RefusalCode.VERSION_CONFLICT.name(), "", List.of(), null);
+                run.isRefused = true;
+            }
             final byte[] reply = CallMessages.encode(tools.nodeId(),
                 run.requestId, run.input.id(), run.version == null ? Keyword.NONE : run.version.name, run.result);
             view.wrap(reply);

@@ -24,19 +24,23 @@ import io.muster.world.store.WriteOutcome;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
 /**
  * A store that reports to the master each change of an account's balances that the account's present seat has not made,
  * and each change of a document that this seat has loaded read-only. All features write through this store, so none can
  * forget the report. The writes of a seat are reported together by its release, which keeps play out of the log.
+ *
+ * @param onChanged receives each owner that may have changed, on any thread, before the result.
  */
-public record ReportingStore(Store store, Outbox outbox) implements Store
+public record ReportingStore(Store store, Outbox outbox, LongConsumer onChanged) implements Store
 {
     @Override
     public CompletableFuture<WriteOutcome> write(final Write write)
     {
         return store.write(write).thenApply((outcome) ->
         {
+            onChanged.accept(write.owner());
             if (Owners.isAccount(write.owner()) && isNews(write, outcome))
             {
                 report(outbox, write.owner(), outcome.entry());
@@ -51,6 +55,7 @@ public record ReportingStore(Store store, Outbox outbox) implements Store
     {
         return store.commit(commit).thenApply((outcome) ->
         {
+            onChanged.accept(commit.owner());
             final boolean mayBeNews = outcome.earlier() != null || outcome.isWatched() ||
                 commit.entries() > 0 && outcome.code() == RefusalCode.NONE ||
                 outcome.code() == RefusalCode.STORE_AWAY && (commit.entries() > 0 || mayBeWatched(commit.allChanges()));

@@ -176,7 +176,6 @@ final class Deliveries
 
     private CompletableFuture<Void> pay(final long accountId, final Task work, final Map<String, Long> amounts)
     {
-        parts.copies.take(accountId);
         return amounts.isEmpty() ? Futures.DONE : parts.agent.adopt(
             parts.others.debts().release(accountId, work.writer(), amounts, work.text(), work.callId()));
     }

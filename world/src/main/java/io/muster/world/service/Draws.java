@@ -12,6 +12,7 @@ import io.muster.world.store.Document;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -76,7 +77,8 @@ final class Draws
     {
         this.request = request;
         nowMs = parts.nowMs();
-        newKey = request.key() == null ? RunInput.newKey(parts.environment.secrets()) : request.key();
+        newKey = request.question() != null ? parts.keys.of(request.owner(), request.receipt()) :
+            Objects.requireNonNullElseGet(request.key(), () -> RunInput.newKey(parts.environment.secrets()));
         isKeeping = Catalog.Method.isCallable(request.trigger()) && Owners.isAccount(request.owner());
     }
 

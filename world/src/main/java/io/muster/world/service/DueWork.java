@@ -61,7 +61,6 @@ final class DueWork
 
     private CompletableFuture<List<Void>> serve(final long owner, final List<Boolean> visits)
     {
-        parts.copies.take(owner);
         return new WorkRound(parts, owner, visits.contains(true), () -> rounds.size(owner) > visits.size()).start()
             .thenCompose((untried) ->
             untried > UNTRIED_PER_MS ? parts.agent.pause(untried / UNTRIED_PER_MS) : Futures.DONE)

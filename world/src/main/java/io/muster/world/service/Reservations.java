@@ -45,10 +45,14 @@ final class Reservations
     /** Returns the name of the document of a key. The key itself may be long and secret. */
     static String nameOf(final byte[] key)
     {
+        return "key " + Base64.getUrlEncoder().withoutPadding().encodeToString(sha256(key));
+    }
+
+    static byte[] sha256(final byte[] bytes)
+    {
         try
         {
-            return "key " + Base64.getUrlEncoder().withoutPadding()
-                .encodeToString(MessageDigest.getInstance("SHA-256").digest(key));
+            return MessageDigest.getInstance("SHA-256").digest(bytes);
         }
         catch (final NoSuchAlgorithmException ex)
         {

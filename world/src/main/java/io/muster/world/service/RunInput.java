@@ -107,7 +107,8 @@ final class RunInput
         final Request request = call.request;
         return (requestId) -> (buffer, header) -> encode(new RunCallEncoder().wrapAndApplyHeader(buffer, 0, header)
             .requestId(requestId).callId(call.id).accountId(request.owner() == Books.CLUSTER ? 0 : request.owner())
-            .timeMs(call.timeMs).nodeId(nodeId).trigger(request.trigger()), request, key);
+            .timeMs(call.timeMs).nodeId(nodeId).trigger(request.trigger())
+            .isFromCopy(call.isFromCopy() ? BooleanType.TRUE : BooleanType.FALSE), request, key);
     }
 
     private int encode(final RunCallEncoder message, final Request request, final byte[] key)

@@ -4,6 +4,7 @@ import io.muster.codecs.EffectKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
 import io.muster.codecs.world.Owners;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.game.limit.CallRules;
 import io.muster.node.time.RunClock;
 import io.muster.world.link.ReadRefusal;
@@ -244,11 +245,19 @@ final class ServiceCall
 
     private State onRan(final Run ran)
     {
+        if (isFromCopy && ran.code() == RefusalCode.VERSION_CONFLICT)
+        {
+            // The method has failed, and the game node has not reported that, since the copy may be the cause.
+            return State.READ;
+        }
         run = policy.amend(input, ran);
         draws.onRan(run);
         if (run.has(EffectKind.WANT))
         {
-            return State.WANT;
+            // A fact is read from the store, which lacks what the earlier sends of a batch have saved.
+            return draft != null && request.question() == null &&
+                run.all(EffectKind.WANT).stream().anyMatch((it) -> it.collection() == StoreLimits.SERVICES) ?
+                leaveBatch() : State.WANT;
         }
         wants.learn(run);
         if (draws.skips(run))
@@ -437,6 +446,11 @@ final class ServiceCall
         {
             parts.statistics.count(label, reply, parts.agent.nowNs() - beganNs);
         }
+    }
+
+    boolean isFromCopy()
+    {
+        return isFromCopy;
     }
 
     /** Returns the plan that was committed, or null. */

@@ -24,6 +24,7 @@ final class ServiceParts
     final Outbox outbox;
     final Services.Neighbours others;
     final ServiceEnvironment environment;
+    final WorkKeys keys;
     final Catalog catalog;
     final Runners runners;
     final Reservations reservations;
@@ -50,6 +51,7 @@ final class ServiceParts
         this.environment = environment;
         agent = new AgentTasks(outbox::wake);
         store = new AgentStore(anyThread, agent);
+        keys = new WorkKeys(environment.secrets());
         catalog = new Catalog(store, outbox);
         runners = new Runners(catalog, outbox, agent, environment.clock().time());
         reservations = new Reservations(store, environment.clock(), agent);

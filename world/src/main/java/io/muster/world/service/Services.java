@@ -235,12 +235,17 @@ public final class Services
         return GameTrades.withWork(write);
     }
 
+    /** Drops the copy of an owner that this node has changed, which saves a run. Any thread may call this method. */
+    public void onChanged(final long owner)
+    {
+        parts.agent.execute(() -> parts.copies.take(owner));
+    }
+
     /** Does the work of a write from {@link #withWork} that has just been stored. Any thread may call this method. */
     public void onStored(final Write write)
     {
         parts.agent.execute(() ->
         {
-            parts.copies.take(write.owner());
             parts.deliveries.deliverAll(write.owner(),
                 write.changes().stream().filter((it) -> it.collection() == StoreLimits.SERVICES).toList());
             if (write.isRelease() && !parts.catalog.methods().isEmpty())

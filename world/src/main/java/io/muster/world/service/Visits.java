@@ -68,8 +68,7 @@ record Visits(ServiceParts parts)
     private CompletableFuture<Reply> visit(final List<Long> ids, final Task send)
     {
         final List<Request> requests = ids.stream().map((id) -> new Request(id, Trigger.TIMER, send.called(),
-            send.text(), Request.KEYS, send.id(), null, RunInput.newKey(parts.environment.secrets()), false, null))
-            .toList();
+            send.text(), Request.KEYS, send.id(), null, parts.keys.of(id, send.id()), false, null)).toList();
         return Futures.map(requests, (it) -> parts.calls.submit(it).thenApply((reply) -> Map.entry(it, reply)))
             .thenCompose((calls) -> untilRefused(calls, FAILURES_MAX, (some) -> Futures.map(some, (it) ->
             it.getValue().mayPass() ? leave(it.getKey(), send) : Futures.of(Reply.OVER)).thenApply((replies) ->

@@ -128,7 +128,7 @@ final class WorkRound
         final List<StoredTask> batch = Stream.concat(Stream.of(first), queue.stream()
             .takeWhile((it) -> isNewSend(first) && isNewSend(it)).limit(CallBatch.CALLS_MAX - 1)).toList();
         final List<Request> requests = batch.stream().map((it) -> Request.of(owner, it, it.task().failure() != null ?
-            it.task().failure().key() : RunInput.newKey(parts.environment.secrets()))).toList();
+            it.task().failure().key() : parts.keys.of(owner, it.task().id()))).toList();
         return parts.calls.submit(requests).thenCompose((replies) ->
         {
             IntStream.range(1, replies.size()).forEach((i) -> queue.remove());

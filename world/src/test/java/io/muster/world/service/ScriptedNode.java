@@ -13,6 +13,7 @@ import io.muster.codecs.ServicesOfferedDecoder;
 import io.muster.codecs.ServicesOfferedEncoder;
 import io.muster.codecs.Trigger;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.SentMessages;
 import io.muster.world.profile.Profiles;
@@ -50,7 +51,7 @@ final class ScriptedNode
     /** The contents of a RunCall. @param documents of the collection BAG. */
     record Input(
         Trigger trigger, String arguments, Map<String, Long> balances, boolean isWhole, Map<String, String> documents,
-        String key)
+        boolean hasFacts, String key)
     {
     }
 
@@ -141,13 +142,15 @@ final class ScriptedNode
             final String name = it.name();
             final byte[] contents = new byte[it.contentsLength()];
             it.getContents(contents, 0, contents.length);
+            whole.add(it.collection() == StoreLimits.SERVICES ? it.collection() : 0);
             documents.putAll(it.collection() == BAG ? Map.of(name, new String(contents, UTF_8)) : Map.of());
         });
         call.skipName();
         final String arguments = call.arguments();
         final byte[] key = new byte[call.keyLength()];
         call.getKey(key, 0, key.length);
-        runs.add(new Input(call.trigger(), arguments, balances, whole.contains(BAG), documents, Arrays.toString(key)));
+        runs.add(new Input(call.trigger(), arguments, balances, whole.contains(BAG), documents,
+            whole.contains(StoreLimits.SERVICES), Arrays.toString(key)));
 
         final Run run = method.apply(runs.getLast());
         final CallRanEncoder reply = new CallRanEncoder()

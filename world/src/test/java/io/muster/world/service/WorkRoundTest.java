@@ -3,10 +3,12 @@ package io.muster.world.service;
 import io.muster.codecs.EffectKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.LedgerEntry;
 import io.muster.world.store.MemoryStore;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +21,7 @@ import static io.muster.world.service.ScriptedNode.add;
 import static io.muster.world.service.ScriptedNode.inBag;
 import static io.muster.world.service.ScriptedNode.ran;
 import static io.muster.world.service.ScriptedNode.refused;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -80,6 +83,37 @@ class WorkRoundTest
         send(1, 7);
 
         assertEquals(List.of(1L, 2L, 3L, 4L, 6L, 7L), applied());
+    }
+
+    @Test
+    void shouldGiveASendThatLeavesItsBatchNoNewDraw()
+    {
+        answer((number) -> number % 3 == 0 ?
+            ran("", new Run.Effect(EffectKind.CLAIM, 0, "", 0, 0, ("" + number).getBytes(UTF_8))) : ran(""));
+
+        send(1, 30);
+
+        assertTrue(node.runs.size() > 30);
+        assertEquals(30, node.runs.stream().map(ScriptedNode.Input::key).distinct().count());
+    }
+
+    @Test
+    void shouldLetAFactShowWhatTheEarlierSendsHaveStored()
+    {
+        final List<Integer> stored = new ArrayList<>();
+        answer((number) ->
+        {
+            if (!node.runs.getLast().hasFacts())
+            {
+                return ran("", new Run.Effect(EffectKind.WANT, StoreLimits.SERVICES, "obstacle 7", 0, 0, new byte[0]));
+            }
+            stored.add(applied().size());
+            return ran("", add("coins", number));
+        });
+
+        send(1, 6);
+
+        assertEquals(List.of(0, 1, 2, 3, 4, 5), stored);
     }
 
     @Test

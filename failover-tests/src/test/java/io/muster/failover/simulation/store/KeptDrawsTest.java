@@ -162,10 +162,11 @@ class KeptDrawsTest
     {
         served.sit();
         served.call("packs.bury");
-        served.world.run(2_500);
+        served.await(() ->
+            !served.resultOf(served.services().work().of(served.ada, 0, 16)).toString().contains("scheduled"));
         final long rares = served.balance(served.ada, "rare");
         served.leave();
-        served.world.run(500);
+        served.await(() -> served.balance(served.ada, "gold") == 100_000L - 160);
 
         assertTrue(rares > 0 && rares < 16, "rares: " + rares);
         assertEquals(Map.of("gold", 100_000L - 160, "rare", rares), served.store.rows().peek(served.ada).balances());
