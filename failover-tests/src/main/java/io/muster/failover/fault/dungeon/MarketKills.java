@@ -20,33 +20,40 @@ import java.util.stream.Stream;
 /** Kills nodes and PostgreSQL while {@link AuctionBots} use the dungeon's auction house across two shards. */
 public final class MarketKills implements StoreFault
 {
+    private final boolean isSqlite;
     private DungeonProject project;
     private TwoShards store;
     private Release release;
     private int runePrice;
 
+    public MarketKills(final boolean isSqlite)
+    {
+        this.isSqlite = isSqlite;
+    }
+
     @Override
     public String name()
     {
-        return "market-kills";
+        return isSqlite ? "market-kills-sqlite" : "market-kills";
     }
 
     @Override
     public String description()
     {
-        return "SIGKILL of game nodes, world nodes, the leader and PostgreSQL while bots use an auction house";
+        return isSqlite ? "as market-kills, but both world nodes share files of SQLite" :
+            "SIGKILL of game nodes, world nodes, the leader and PostgreSQL while bots use an auction house";
     }
 
     @Override
     public Set<FaultRequirement> requirements()
     {
-        return Set.of(FaultRequirement.POSTGRESQL);
+        return isSqlite ? Set.of() : Set.of(FaultRequirement.POSTGRESQL);
     }
 
     @Override
     public boolean takesDatabaseAway()
     {
-        return true;
+        return !isSqlite;
     }
 
     @Override
@@ -75,7 +82,7 @@ public final class MarketKills implements StoreFault
         runePrice = project.welcomeWith(AuctionBots.START_GOLD);
         release = project.build(1);
         SampleCopies.addTo(plan);
-        store = new TwoShards(plan.matching());
+        store = new TwoShards(plan.matching(), isSqlite);
     }
 
     @Override

@@ -32,32 +32,39 @@ import java.util.stream.Stream;
  */
 public final class ServiceKills implements StoreFault
 {
+    private final boolean isSqlite;
     private final Map<MarketRelease, Path> jars = new EnumMap<>(MarketRelease.class);
     private TwoShards store;
     private Path folder;
 
+    public ServiceKills(final boolean isSqlite)
+    {
+        this.isSqlite = isSqlite;
+    }
+
     @Override
     public String name()
     {
-        return "service-kills";
+        return isSqlite ? "service-kills-sqlite" : "service-kills";
     }
 
     @Override
     public String description()
     {
-        return "SIGKILL of a game node, a world node, the leader and PostgreSQL under calls, trades and releases";
+        return isSqlite ? "as service-kills, but both world nodes share files of SQLite" :
+            "SIGKILL of a game node, a world node, the leader and PostgreSQL under calls, trades and releases";
     }
 
     @Override
     public Set<FaultRequirement> requirements()
     {
-        return Set.of(FaultRequirement.POSTGRESQL);
+        return isSqlite ? Set.of() : Set.of(FaultRequirement.POSTGRESQL);
     }
 
     @Override
     public boolean takesDatabaseAway()
     {
-        return true;
+        return !isSqlite;
     }
 
     @Override
@@ -96,7 +103,7 @@ public final class ServiceKills implements StoreFault
         {
             throw new UncheckedIOException(ex);
         }
-        store = new TwoShards(plan);
+        store = new TwoShards(plan, isSqlite);
     }
 
     @Override

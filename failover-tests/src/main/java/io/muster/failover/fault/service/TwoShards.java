@@ -13,39 +13,49 @@ import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.operate.OperationClient;
 import io.muster.world.sql.LocalPostgres;
+import org.agrona.CloseHelper;
 
 import java.util.UUID;
 
-/** A store of two shards on one PostgreSQL, and the kills of the drills that use it. */
+/** A store of two shards on one PostgreSQL or in two SQLite files, and the kills of the drills that use it. */
 public final class TwoShards implements AutoCloseable
 {
     public static final long PAUSE_MS = 3_000;
 
-    private final LocalPostgres server = new LocalPostgres();
+    /** Null for SQLite. */
+    private final LocalPostgres server;
 
     /** Gives a plan the first shard. */
-    public TwoShards(final ClusterPlan plan)
+    public TwoShards(final ClusterPlan plan, final boolean isSqlite)
     {
-        plan.storing()
-            .with(ProcessKind.WORLD, "store.url", "\"" + server.createDatabase("store") + "\"")
-            .with(ProcessKind.WORLD, "store.passwordFile", "\"" + server.passwordFile() + "\"");
+        server = isSqlite ? null : new LocalPostgres();
+        plan.storing();
+        if (server != null)
+        {
+            plan.with(ProcessKind.WORLD, "store.url", "\"" + server.createDatabase("store") + "\"")
+                .with(ProcessKind.WORLD, "store.passwordFile", "\"" + server.passwordFile() + "\"");
+        }
     }
 
     public void addSecond(final FaultyCluster cluster)
     {
-        final ObjectNode shard = JsonNodeFactory.instance.objectNode().put("url", "" + server.createDatabase("second"));
+        final ObjectNode shard = JsonNodeFactory.instance.objectNode()
+            .put("url", server == null ? "sqlite:second.db" : "" + server.createDatabase("second"));
         final ShardAddition addition = new WorldCalls(cluster::processes, new OperationClient(cluster.processes()))
             .shardAddition(shard, new Requester("drill", "via=cli", UUID.randomUUID().toString()));
         addition.begin();
         IneffectiveFaultException.unless(addition.run((line) -> {}).state().equals("done"), "no shard was added");
     }
 
-    /** Kills PostgreSQL, and starts it again. */
+    /** Kills PostgreSQL, and starts it again. SQLite dies with the world nodes. */
     public void restart(final FaultyCluster cluster)
     {
-        cluster.notifyPlayers();
-        server.kill();
-        server.start();
+        if (server != null)
+        {
+            cluster.notifyPlayers();
+            server.kill();
+            server.start();
+        }
     }
 
     public static void killAndRestart(final FaultyCluster cluster, final LocalNode node)
@@ -59,6 +69,6 @@ public final class TwoShards implements AutoCloseable
     @Override
     public void close()
     {
-        server.close();
+        CloseHelper.close(server);
     }
 }
