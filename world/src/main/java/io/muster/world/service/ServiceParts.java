@@ -42,6 +42,9 @@ final class ServiceParts
     final FailedWork failed = new FailedWork(this);
     final FaultReports faults = new FaultReports(this);
 
+    /** The time of the last call of a player or write of a game. */
+    long playedMs;
+
     ServiceParts(
         final Store anyThread, final Outbox outbox, final Services.Neighbours others,
         final ServiceEnvironment environment)

@@ -176,6 +176,7 @@ public final class Services
 
     public void on(final Caller caller, final CallServiceDecoder call)
     {
+        parts.playedMs = parts.nowMs();
         final int attempt = call.attempt();
         final long receipt = TextHash.mix(call.writer()) + call.number();
         if (admits(caller))
@@ -246,6 +247,7 @@ public final class Services
     {
         parts.agent.execute(() ->
         {
+            parts.playedMs = parts.nowMs();
             parts.deliveries.deliverAll(write.owner(),
                 write.changes().stream().filter((it) -> it.collection() == StoreLimits.SERVICES).toList());
             if (write.isRelease() && !parts.catalog.methods().isEmpty())

@@ -20,6 +20,9 @@ record Visits(ServiceParts parts)
     /** A method that fails for so many accounts in a row stops the visit, or each account would become failed work. */
     private static final int FAILURES_MAX = 8;
 
+    /** Players count as present for so long after their last call or write. */
+    private static final long PLAYED_MS = 60_000;
+
     /** The text of the task. @param after the last account that was visited. */
     record Reach(long visited, long after, String value)
     {
@@ -29,7 +32,7 @@ record Visits(ServiceParts parts)
         }
     }
 
-    /** Visits one batch. The next batch follows after a pause of the same length, which belongs to the players. */
+    /** Visits one batch. While anybody plays, a pause of the same length follows, which belongs to the players. */
     CompletableFuture<Reply> step(final long owner, final StoredTask work)
     {
         final Task task = work.task();
@@ -42,7 +45,8 @@ record Visits(ServiceParts parts)
             .thenApply((ignored) -> Reply.OVER) : untilRefused(ids, GROUP_ACCOUNTS, (it) -> visit(it, send))
             .thenCompose((reply) ->
             reply.code() != RefusalCode.NONE ? Futures.of(reply) :
-            proceed(owner, work, progress.behind(ids), Math.max(0, parts.nowMs() - beganMs))));
+            proceed(owner, work, progress.behind(ids),
+            parts.nowMs() - parts.playedMs < PLAYED_MS ? Math.max(0, parts.nowMs() - beganMs) : 0)));
     }
 
     private CompletableFuture<Reply> proceed(
