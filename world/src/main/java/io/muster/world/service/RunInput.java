@@ -73,6 +73,12 @@ final class RunInput
             (!copy.state().partial().contains(collection) || needs.names().get(collection).contains(name));
     }
 
+    /** True if the run gets only some documents of a collection. */
+    boolean isPartial()
+    {
+        return whole.size() < needs.names().size();
+    }
+
     List<Document> documentsOf(final long collection)
     {
         return copy.state().documentsOf(collection);

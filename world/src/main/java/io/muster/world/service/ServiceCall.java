@@ -259,7 +259,7 @@ final class ServiceCall
                 run.all(EffectKind.WANT).stream().anyMatch((it) -> it.collection() == StoreLimits.SERVICES) ?
                 leaveBatch() : State.WANT;
         }
-        wants.learn(run);
+        wants.learn(run, input.isPartial());
         if (draws.skips(run))
         {
             return State.RUN;

@@ -17,11 +17,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The reads of one call. A run that lacks a document, a balance or a {@link Facts fact} ends with the effect WANT, and
- * the next run gets what it has wanted. The first run gets what the last call of its method has read.
+ * the next run gets what it has wanted. The first run gets what the last call of its method has read. If that call's
+ * arguments named its documents, the first run gets those that its own arguments name.
  */
 final class Wants
 {
@@ -36,12 +39,22 @@ final class Wants
     /** Above the reads of any run. Only a call that reads other things after each conflict wants more. */
     private static final int WANTS_MAX = 1_024;
 
+    /** Among learnt names, stands for the values in the arguments of a call. No document has this name. */
+    private static final String ARGUED = "\0";
+
+    /** A text or a number in JSON. The last group marks the name of a field. */
+    private static final Pattern VALUE = Pattern.compile("(?:\"([^\"]*)\"|(\\d+))(\\s*:)?");
+    private static final Pattern PLAIN_NAME = Pattern.compile("[ -~]{1," + StoreLimits.NAME_BYTES_MAX + "}");
+
     private final List<Document> facts = new ArrayList<>();
     private final ServiceParts parts;
     private final Request request;
     private final String label;
 
     private Needs needs;
+
+    /** The values of the arguments, once some account has needed them. */
+    private Set<String> argued = Set.of();
     private int wanted;
 
     /**
@@ -69,6 +82,22 @@ final class Wants
         this.request = request;
         this.label = label;
         needs = parts.learnt.getOrDefault(label, Needs.NONE);
+        if (needs.names.values().stream().anyMatch((it) -> it.contains(ARGUED)))
+        {
+            argued = argued();
+            final Map<Long, Set<String>> names = new TreeMap<>(needs.names);
+            names.replaceAll((collection, some) -> some.stream()
+                .flatMap((it) -> it.equals(ARGUED) ? argued.stream() : Stream.of(it)).collect(Collectors.toSet()));
+            needs = new Needs(names, needs.assets);
+        }
+    }
+
+    /** Returns the first values of the arguments that may be names. A wrong guess costs only a read. */
+    private Set<String> argued()
+    {
+        return VALUE.matcher(request.value()).results().filter((it) -> it.group(3) == null)
+            .map((it) -> it.group(it.group(1) != null ? 1 : 2)).filter(PLAIN_NAME.asMatchPredicate())
+            .limit(LEARNT_NAMES_MAX).collect(Collectors.toSet());
     }
 
     /** Reads the input of the next run. The future fails if a draft lacks it. */
@@ -128,8 +157,12 @@ final class Wants
         return Futures.DONE;
     }
 
-    /** Lets the next call of the method begin with the collections so far, and the names that a whole run has read. */
-    void learn(final Run run)
+    /**
+     * Lets the next call of the method begin with the collections so far, and the names that a whole run has read.
+     *
+     * @param isPartial true if the run got only a part of a collection.
+     */
+    void learn(final Run run, final boolean isPartial)
     {
         final Map<Long, Set<String>> names = new TreeMap<>();
         final Set<String> assets = new TreeSet<>();
@@ -138,6 +171,7 @@ final class Wants
             known.names.keySet().stream().takeWhile((it) -> names.size() < LEARNT_COLLECTIONS_MAX)
                 .forEach((it) -> names.put(it, new TreeSet<>()));
         }
+        argued = isPartial ? argued() : argued;
         int count = 0;
         for (final Run.Effect it : run.effects())
         {
@@ -145,7 +179,7 @@ final class Wants
             if ((it.kind() == EffectKind.READ || it.kind() == EffectKind.READ_BALANCE) && into != null &&
                 !it.name().isEmpty() && count++ < LEARNT_NAMES_MAX)
             {
-                into.add(it.name());
+                into.add(into != assets && argued.contains(it.name()) ? ARGUED : it.name());
             }
         }
         parts.learnt.put(label, new Needs(names, assets));

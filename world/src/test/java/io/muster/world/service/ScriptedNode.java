@@ -16,6 +16,7 @@ import io.muster.codecs.frame.FrameSchema;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.SentMessages;
+import io.muster.world.profile.Profile;
 import io.muster.world.profile.Profiles;
 import io.muster.world.store.Store;
 import org.agrona.DirectBuffer;
@@ -24,14 +25,17 @@ import org.agrona.concurrent.EpochClock;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -57,7 +61,33 @@ final class ScriptedNode
 
     ScriptedNode(final Store store, final EpochClock clock, final long seed)
     {
-        parts = new ServiceParts(store, new Outbox(() -> {}), new Services.Neighbours(Profiles.NONE, null, null, null),
+        this(store, clock, seed, 0);
+    }
+
+    /** @param accounts the number of the accounts that a visit finds. */
+    ScriptedNode(final Store store, final EpochClock clock, final long seed, final long accounts)
+    {
+        final Profiles profiles = new Profiles()
+        {
+            @Override
+            public CompletableFuture<Map<Long, Profile>> byIds(final Collection<Long> accountIds)
+            {
+                return Profiles.NONE.byIds(accountIds);
+            }
+
+            @Override
+            public CompletableFuture<Optional<Profile>> byName(final String name)
+            {
+                return Profiles.NONE.byName(name);
+            }
+
+            @Override
+            public CompletableFuture<List<Long>> idsAfter(final long accountId, final int idsMax)
+            {
+                return Futures.of(LongStream.rangeClosed(accountId + 1, accounts).limit(idsMax).boxed().toList());
+            }
+        };
+        parts = new ServiceParts(store, new Outbox(() -> {}), new Services.Neighbours(profiles, null, null, null),
             new ServiceEnvironment(1, clock, new Random(seed)));
     }
 

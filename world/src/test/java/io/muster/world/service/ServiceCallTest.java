@@ -294,6 +294,27 @@ class ServiceCallTest
         assertEquals(List.of(READ, RUN, COMMIT, END), statesOf(buy(2)));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = { "{\"ids\":[\"%d\",\"%d\"]}", "{\"first\": %d, \"second\" : %d, \"note\":\"\\u0000\"}" })
+    void shouldReadTheDocumentsThatTheArgumentsNameBeforeTheFirstRun(final String form)
+    {
+        change(IntStream.range(0, 1_000).mapToObj((i) -> put("" + i, "x")).toArray(Change[]::new));
+        for (int call = 1; call <= 3; call++)
+        {
+            // The second call is of an account without documents.
+            final List<String> names = List.of("" + 10 * call, "" + 100 * call);
+            node.method = (input) -> names.stream()
+                .filter((it) -> !input.isWhole() && !input.documents().containsKey(it)).findFirst()
+                .map((it) -> ran("", inBag(EffectKind.WANT, it, ""))).orElseGet(() -> ran("1",
+                inBag(EffectKind.READ, names.get(0), ""), inBag(EffectKind.READ, names.get(1), "")));
+            node.runs.clear();
+            statesOf(new Request(call == 2 ? 2 : 1, Trigger.PLAYER, "buy", form.formatted(10 * call, 100 * call),
+                Request.CALLS, call, null, null, false, null));
+        }
+
+        assertEquals(List.of("1", 1), List.of(reply.join().text(), node.runs.size()));
+    }
+
     private List<State> statesOf(final Request request)
     {
         final ServiceCall call = new ServiceCall(node.parts, request, null);
