@@ -13,7 +13,8 @@ import java.nio.file.Path;
 class StoreDrillsIT
 {
     @ParameterizedTest
-    @ValueSource(strings = { "family-world", "family-databases", "store-failover", "service-kills" })
+    @ValueSource(strings = {
+        "family-world", "family-databases", "store-failover", "service-kills", "market-kills-sqlite" })
     void shouldKeepEachCoinCallAndMessageOnce(final String fault, @TempDir final Path folder) throws IOException
     {
         DrillProcess.assertNothingIsLost(folder, fault);
