@@ -1550,6 +1550,7 @@
         <field name="area" id="63" type="Keyword" sinceVersion="5" description="The area of which the instance is a layer, or 0"/>
         <field name="version" id="85" type="Keyword" sinceVersion="6" description="A version that the node has loaded; 0 for its own game of that name"/>
         <field name="isPrivate" id="100" type="BooleanType" sinceVersion="7" description="TRUE if a game or a service creates the instance, and no player"/>
+        <field name="isServed" id="921" type="BooleanType" sinceVersion="8" description="TRUE for the room of a player if a queue or an area creates instances of the same game"/>
         <group name="attributes" id="5" dimensionType="attributeGroup" sinceVersion="2" description="Typed parameters of the Create message; at most 8">
             <field name="name" id="6" type="Keyword"/>
             <field name="value" id="7" type="int64" description="A number, or a Keyword"/>
@@ -2331,6 +2332,7 @@
         <field name="keyName" id="3" type="int64" description="Hash of the name of the attribute by which ranges are divided"/>
         <field name="versionSeen" id="4" type="int32" description="0 for a new queue"/>
         <field name="timeoutMs" id="5" type="int32"/>
+        <field name="gameType" id="920" type="GameType" sinceVersion="8" description="The game of the definition"/>
         <data name="definition" id="6" type="definitionString"/>
     </sbe:message>
     <sbe:message name="ChangeQueue" id="226" semanticType="match>master" sinceVersion="4" description="Pauses, resumes or deletes a queue">
@@ -2395,6 +2397,7 @@
     </sbe:message>
     <sbe:message name="ReportResult" id="233" semanticType="game>master" sinceVersion="4" description="The result of a game. Only the first one of a matched instance counts">
         <field name="instanceId" id="1" type="int64"/>
+        <field name="invitesRooms" id="922" type="BooleanType" sinceVersion="8" description="TRUE if the game itself declares that players may create it"/>
         <group name="seats" id="2" dimensionType="seatGroup">
             <field name="rank" id="3" type="uint8" description="1 is best; 0: not rated"/>
         </group>
@@ -2425,6 +2428,7 @@
             <field name="isReplaced" id="13" type="BooleanType" sinceVersion="5" description="TRUE if a later row of the result has the seat of this player"/>
             <field name="hasOwnRank" id="14" type="BooleanType" sinceVersion="5" description="TRUE if the player has left and the game has ranked the player itself, so that the rank of its team does not apply"/>
             <field name="clientTag" id="15" type="uint16" sinceVersion="8" description="As in BackfillSeat"/>
+            <field name="hasLeftTeam" id="925" type="BooleanType" sinceVersion="8" description="TRUE if the player has left its side behind, and so gains no rating"/>
         </group>
     </sbe:message>
     <sbe:message name="QueueRecord" id="240" semanticType="master>master" sinceVersion="4" description="A queue. Its definition and its QueueChanged are in BytesRecords">
@@ -2432,6 +2436,7 @@
         <field name="queue" id="2" type="Keyword"/>
         <field name="stepMs" id="3" type="int64" description="Time of the next step while ranges move"/>
         <field name="timeSentMs" id="4" type="int64" description="Time of the last LogTime"/>
+        <field name="gameKey" id="920" type="int64" sinceVersion="8" description="A hash of the name of the queue's game; 0 for a queue from before level 8 until its next match"/>
     </sbe:message>
     <sbe:message name="BytesRecord" id="241" semanticType="master>master" sinceVersion="4" description="A part of the bytes of an owner">
         <field name="recordId" id="1" type="int64"/>
@@ -2469,7 +2474,7 @@
         <field name="rank" id="5" type="uint8"/>
         <field name="playersLeft" id="6" type="uint8"/>
         <field name="players" id="7" type="uint8"/>
-        <field name="reserved" id="8" type="int32" description="From version 5: the first byte is isReplaced of Results, and the second is hasOwnRank. From version 8: the last two bytes are the clientTag"/>
+        <field name="reserved" id="8" type="int32" description="From version 5: the first byte is isReplaced of Results, and the second is hasOwnRank. From version 8: the second is 2 for hasLeftTeam, and the last two bytes are the clientTag"/>
         <field name="accountId" id="9" type="int64" sinceVersion="5" description="As in Results"/>
         <field name="resultId" id="10" type="int64" sinceVersion="5" description="As in Results"/>
     </sbe:message>
@@ -3034,6 +3039,8 @@
         <field name="queue" id="3" type="Keyword"/>
         <field name="gameType" id="4" type="GameType"/>
         <field name="playersTotal" id="5" type="int32" description="In all entries of the result"/>
+        <field name="resultId" id="923" type="int64" sinceVersion="8" description="As in Results; 0 unless the result changes the ratings of accounts"/>
+        <field name="skipsHook" id="924" type="BooleanType" sinceVersion="8" description="TRUE for a player's room of a queue's game, unless the game invites rooms"/>
         <group name="players" id="6" dimensionType="seatGroup">
             <field name="userId" id="7" type="int64"/>
             <field name="accountId" id="8" type="int64"/>
@@ -3645,7 +3652,7 @@
         <field name="seatsMax" id="3" type="uint8" description="0 for the default of the game"/>
         <field name="joinsExisting" id="4" type="BooleanType" description="TRUE for join or create: the player joins an open, listed room that was created with the same game, seats, attributes and parameters, if there is one"/>
         <field name="isUnlisted" id="5" type="BooleanType" description="TRUE if no list shows the new room"/>
-        <field name="hasCode" id="6" type="BooleanType" description="TRUE if the new room gets a code. While such a room is unlisted, only its code admits players"/>
+        <field name="hasCode" id="6" type="BooleanType" description="TRUE if the new room gets a code. It then begins unlisted, unless joinsExisting is TRUE. While such a room is unlisted, only its code admits players"/>
         <field name="isForParty" id="13" type="BooleanType" description="TRUE if the leader of a party asks for all its members. All get a seat, or none"/>
         <group name="attributes" id="7" dimensionType="attributeGroup" description="As in Create">
             <field name="name" id="8" type="Keyword"/>
@@ -4943,6 +4950,17 @@
         <field name="userId" id="1" type="int64"/>
         <field name="instanceId" id="2" type="int64"/>
         <field name="dueMs" id="3" type="int64" description="The time at which the room is given to others"/>
+    </sbe:message>
+    <sbe:message name="WaitingEntryRecord" id="1130" semanticType="master>master" sinceVersion="8" description="A Travel or TravelWithParty to an area that waits for a game node">
+        <field name="userId" id="1" type="int64"/>
+        <field name="requestSeq" id="2" type="int64"/>
+        <field name="area" id="3" type="Keyword"/>
+        <field name="instanceId" id="4" type="int64" description="The instance of the user at the request, or 0"/>
+        <field name="dueMs" id="5" type="int64" description="The time of the next attempt"/>
+        <field name="untilMs" id="6" type="int64" description="The time from which the request is refused"/>
+        <field name="joinData" id="7" type="HandedBytes"/>
+        <field name="joinBytes" id="8" type="int16"/>
+        <field name="isOfParty" id="9" type="BooleanType"/>
     </sbe:message>
     <sbe:message name="PartyJoinDataRecord" id="803" semanticType="master>master" sinceVersion="7" description="The join data of a member of a party">
         <field name="userId" id="1" type="int64"/>

@@ -52,7 +52,16 @@ public enum Capability
     /** The safe rules of the master for every cluster and every game, and the newest rules for every new instance. */
     ONE_BEHAVIOUR(8),
     /** Ratings that belong to one visitor, and not to each that takes its name. */
-    CLIENT_TAGS(8);
+    CLIENT_TAGS(8),
+
+    /** Limits for the rooms of games that queues or areas create too, and rooms that strangers cannot guess. */
+    GUARDED_ROOMS(8),
+
+    /** Parties that take their seats all or none, and entries of areas that wait for a game node. */
+    WHOLE_STARTS(8),
+
+    /** Leavers that do not share the win of their teams, and hooks that wait for the ratings. */
+    FAIR_RESULTS(8);
 
     private final int level;
 

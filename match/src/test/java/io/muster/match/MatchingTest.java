@@ -75,6 +75,18 @@ class MatchingTest
     }
 
     @Test
+    void shouldGiveNoGameAClaimedRatingThatARuleAlsoReadsFromThePlayer()
+    {
+        final String rules = teams(1, 1, NEAR, "").json.toString()
+            .replace("\"default\":0", "'source':'rating'},{'name':'claim','type':'number','from':'n'");
+        final UnsafeBuffer message = new UnsafeBuffer(new PlayerAttributes().number("n", 9_999).encode());
+
+        new QueueDefinition(MatchFixture.json(rules)).rules.reader.correctRatings(message, 1_400);
+
+        assertEquals(new PlayerAttributes().number("n", 1_400).encode(), message);
+    }
+
+    @Test
     void shouldRemoveAClaimedRatingThatIsNoNumber()
     {
         final String rules = teams(1, 1, NEAR, "").json.toString().replace("\"default\":0", "'source':'rating'");

@@ -86,15 +86,17 @@ class RatingTest
 
     /** Player 1 has left the seat that player 3 has at the end. */
     @ParameterizedTest
-    @CsvSource({ "1, FALSE, 1662.3", "3, TRUE, 1337.7" })
+    @CsvSource({
+        "1, FALSE, FALSE, 1662.3", "3, TRUE, FALSE, 1337.7", "1, FALSE, TRUE, 1500", "3, FALSE, TRUE, 1337.7" })
     void shouldRateAReplacedPlayerInPlaceOfItsSuccessor(
-        final short rank, final BooleanType hasOwnRank, final double mean, @TempDir final Path folder)
+        final short rank, final BooleanType hasOwnRank, final BooleanType hasLeftTeam, final double mean,
+        @TempDir final Path folder)
     {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final ResultsEncoder.RowsEncoder rows = new ResultsEncoder().wrapAndApplyHeader(buffer, 0,
             new MessageHeaderEncoder()).firstSeq(1).oldestSeq(1).latestSeq(3).rowsCount(3);
         rows.next().queue(1).ratingKey(1).team((short)1).rank(rank).playersLeft((short)2).players((short)3)
-            .isReplaced(BooleanType.TRUE).hasOwnRank(hasOwnRank);
+            .isReplaced(BooleanType.TRUE).hasOwnRank(hasOwnRank).hasLeftTeam(hasLeftTeam);
         rows.next().queue(1).ratingKey(2).team((short)2).rank((short)2).playersLeft((short)1).players((short)3);
         rows.next().queue(1).ratingKey(3).team((short)1).rank((short)1).playersLeft((short)0).players((short)3);
 

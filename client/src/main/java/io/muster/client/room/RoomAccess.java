@@ -6,10 +6,7 @@ public enum RoomAccess
     /** By lists and by its id. */
     LISTED(false, false),
 
-    /** By lists, by its id and by its code. */
-    LISTED_WITH_CODE(false, true),
-
-    /** By its id alone. Ids are easy to guess. */
+    /** By its id alone, which strangers cannot guess. */
     UNLISTED(true, false),
 
     /** By its code alone. */

@@ -108,7 +108,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
             case "name" -> player.account().name();
             case "nodes" -> client.sessionNodes().size();
             case "wasDisconnected" -> wasDisconnected;
-            case "create" -> seat(player.rooms().create(GAME, InstanceOptions.DEFAULT, RoomAccess.LISTED_WITH_CODE));
+            case "create" -> seat(player.rooms().create(GAME, InstanceOptions.DEFAULT, RoomAccess.PRIVATE));
             case "joinOrCreate" ->
                 seat(player.rooms().joinOrCreate(GAME, InstanceOptions.DEFAULT.seats(3).word("sdk", a)));
             case "join" -> seat(player.rooms().joinByCode(a.toUpperCase(Locale.ROOT)));

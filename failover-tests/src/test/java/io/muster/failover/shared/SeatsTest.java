@@ -44,7 +44,7 @@ class SeatsTest
     @Test
     void shouldGiveARestartedClientItsSeatNumbersEventsAndStates()
     {
-        final Puppeteer ada = users.create("ada", RoomAccess.LISTED_WITH_CODE, "");
+        final Puppeteer ada = users.create("ada", RoomAccess.PRIVATE, "");
         final Puppeteer bob = users.join("bob", ada);
         ada.order("state 1 board; own-state 2 hand; echo old");
         users.expect(ada, "old");

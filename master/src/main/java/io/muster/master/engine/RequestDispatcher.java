@@ -151,7 +151,8 @@ final class RequestDispatcher
     /** Sends the reply to an earlier request again. If the request still waits for its game, the reply will follow. */
     private void resendReply(final Node from, final int user, final long requestSeq)
     {
-        final boolean isWaiting = requestSeq > 0 && requestSeq == users.replies().seatRequestSeq(user);
+        final boolean isWaiting = requestSeq > 0 &&
+            (requestSeq == users.replies().seatRequestSeq(user) || requestSeq == areas.waitingRequestOf(user));
         if (!isWaiting && (requestSeq < 1 || !mailboxes.resendReply(user, requestSeq)))
         {
             userEvents.userRequestRefused(from, users.id(user), requestSeq, RefusalCode.REQUEST_STALE);
@@ -206,7 +207,7 @@ final class RequestDispatcher
                 guilds.on(user, transferGuildAsset.wrapAndApplyHeader(message, 0, header));
             case TravelDecoder.TEMPLATE_ID -> areas.on(user, travel.wrapAndApplyHeader(message, 0, header));
             case TravelWithPartyDecoder.TEMPLATE_ID ->
-                areas.groups().on(user, travelWithParty.wrapAndApplyHeader(message, 0, header));
+                areas.on(user, travelWithParty.wrapAndApplyHeader(message, 0, header));
             case FollowPartyDecoder.TEMPLATE_ID -> areas.on(user, followParty.wrapAndApplyHeader(message, 0, header));
             case SetPartyJoinDataDecoder.TEMPLATE_ID ->
                 parties.on(user, setPartyJoinData.wrapAndApplyHeader(message, 0, header));

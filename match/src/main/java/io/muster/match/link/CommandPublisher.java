@@ -4,6 +4,7 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeQueueEncoder;
 import io.muster.codecs.ChangeRangesEncoder;
 import io.muster.codecs.CommandPartEncoder;
+import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PlaceMatchEncoder;
 import io.muster.codecs.PutQueueEncoder;
@@ -114,7 +115,7 @@ public final class CommandPublisher
         final byte[] text = definition.bytes();
         return new PutQueueEncoder().wrapAndApplyHeader(target, 0, new MessageHeaderEncoder()).queue(queue)
             .keyName(key == null ? 0 : TextHash.of(key.from())).timeoutMs(definition.timeoutMs)
-            .putDefinition(text, 0, text.length);
+            .putGameType(GameTypes.bytesOf(definition.game), 0).putDefinition(text, 0, text.length);
     }
 
     public void changeQueue(final long queue, final QueueState state, final Consumer<RefusalCode> reply)

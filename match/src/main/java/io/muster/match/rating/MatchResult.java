@@ -32,9 +32,11 @@ final class MatchResult
      * @param accountId  0 for a visitor.
      * @param isReplaced true if a later player of the result has its seat.
      * @param hasOwnRank true if it has left, and its rank counts instead of that of its team.
+     * @param hasLeftTeam true if it has left its team behind. It shares a loss, and no gain.
      */
     record RankedPlayer(
-        long key, int clientTag, long accountId, int team, int rank, boolean isReplaced, boolean hasOwnRank)
+        long key, int clientTag, long accountId, int team, int rank, boolean isReplaced, boolean hasOwnRank,
+        boolean hasLeftTeam)
     {
         boolean isVisitor()
         {
@@ -67,6 +69,10 @@ final class MatchResult
             {
                 final List<RankedPlayer> lineup = player.isReplaced ? withStandIn(last, player) : last;
                 ratings.put(player, rate(lineup, player.hasOwnRank ? player : null, ratingOf, teamSystem).get(player));
+            }
+            if (player.hasLeftTeam && ratings.get(player).mean() > ratingOf.apply(player).mean())
+            {
+                ratings.put(player, ratingOf.apply(player));
             }
         }
         return ratings;

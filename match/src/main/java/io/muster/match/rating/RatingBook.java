@@ -130,7 +130,8 @@ public final class RatingBook
         final long accountId = Math.max(0, row.accountId());
         rows.add(new RankedPlayer(
             keyOf(row.queue(), accountId == 0 ? row.ratingKey() : accountId), row.clientTag(), accountId, row.team(),
-            row.rank(), row.isReplaced() == BooleanType.TRUE, row.hasOwnRank() == BooleanType.TRUE));
+            row.rank(), row.isReplaced() == BooleanType.TRUE, row.hasOwnRank() == BooleanType.TRUE,
+            row.hasLeftTeam() == BooleanType.TRUE));
         if (row.playersLeft() == 0)
         {
             if (rows.size() == row.players() && rows.size() > 1)

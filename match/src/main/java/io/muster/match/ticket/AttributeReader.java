@@ -63,7 +63,7 @@ public final class AttributeReader
         declared.stream().filter((it) -> it.source() == Attribute.AttributeSource.PLAYER).forEach((it) ->
             it.sentNames().forEach((name) -> byName.putIfAbsent(TextHash.of(name), it)));
         declared.stream().filter((it) -> it.source() == Attribute.AttributeSource.RATING)
-            .map((it) -> TextHash.of(it.name())).filter((name) -> !byName.containsKey(name)).forEach(ratingNames::add);
+            .map((it) -> TextHash.of(it.name())).forEach(ratingNames::add);
         firstSlots = declared.stream().mapToInt((it) -> it.source() == Attribute.AttributeSource.PLAYER ?
             byName.get(TextHash.of(it.from())).slot() : it.slot()).toArray();
         values = new double[PlayerAttributes.BYTES_MAX + declared.stream()

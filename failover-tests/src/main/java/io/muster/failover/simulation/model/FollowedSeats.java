@@ -79,17 +79,6 @@ final class FollowedSeats
         return COMMANDS.contains(templateId);
     }
 
-    /** Adds the messages of a new request. A request without a reply waits for a game. */
-    void onRequest(final ModelUser user)
-    {
-        final long waitingSeq = user.seatRequestSeq;
-        model.foreign.passOver();
-        if (waitingSeq == 0 && user.repliedSeq != user.requestSeq)
-        {
-            user.seatRequestSeq = user.requestSeq;
-        }
-    }
-
     void onEvent(final ModelNode node, final DirectBuffer event)
     {
         if (FrameSchema.templateId(event, 0) == StartInstanceDecoder.TEMPLATE_ID)
@@ -104,10 +93,8 @@ final class FollowedSeats
         }
     }
 
-    void onMessage(final ModelUser user, final long requestSeq, final DirectBuffer message)
+    void onMessage(final ModelUser user, final DirectBuffer message)
     {
-        user.repliedSeq = Math.max(user.repliedSeq, requestSeq);
-        user.seatRequestSeq = user.seatRequestSeq == requestSeq ? 0 : user.seatRequestSeq;
         if (FrameSchema.templateId(message, 0) == SeatGrantedDecoder.TEMPLATE_ID)
         {
             final SeatGrantedDecoder granted = new SeatGrantedDecoder().wrapAndApplyHeader(message, 0, header);

@@ -1,9 +1,12 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.CommandsHeldDecoder;
+import io.muster.codecs.HandOverDecoder;
+import io.muster.codecs.InstanceRecordDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OfferSeatDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.TakeOverDecoder;
 import io.muster.codecs.frame.FrameSchema;
@@ -28,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -52,15 +56,19 @@ final class ForeignMessages implements EventObserver
     private final EventFieldsReader reader = new EventFieldsReader();
     private final Deque<Output> outputs = new ArrayDeque<>();
     private final Map<Long, Long> codes = new HashMap<>();
+    private final Map<Long, Long> nextIds = new HashMap<>();
     private final Map<Long, Long> versions = new HashMap<>();
     private final Map<Long, Set<List<Long>>> blocksByCommand = new HashMap<>();
     private final Map<Long, List<List<Long>>> filtersByCommand = new HashMap<>();
     private final Map<Long, List<Long>> lackingByCommand = new HashMap<>();
     private final MasterModel model;
     private final List<SeatOffer> offers = new ArrayList<>();
+
+    /** The users that the present entry has offered, handed over or sent a reply, in that order. */
+    private final List<Long> served = new ArrayList<>();
+    private final List<HandOver> handOvers = new ArrayList<>();
     private final List<EventObserver> observers = new ArrayList<>();
     private final Engine engine;
-    private final TableScan seatGroups;
     private final TableScan blocks;
     private final TableScan blockFilters;
     private final TableScan users;
@@ -68,8 +76,12 @@ final class ForeignMessages implements EventObserver
     private long commandsBefore;
     private boolean isAdding;
 
-    /** @param groupId equal for the users that wait for their seats together; otherwise 0. */
-    record SeatOffer(long command, long instanceId, long userId, long groupId)
+    record SeatOffer(long command, long instanceId, long userId)
+    {
+    }
+
+    /** @param userId 0 for a refusal. */
+    record HandOver(long command, long userId, long transferId, long toInstanceId, long toArea)
     {
     }
 
@@ -121,7 +133,6 @@ final class ForeignMessages implements EventObserver
         blocks = new TableScan(engine, "blocks");
         blockFilters = new TableScan(engine, "block-gaps");
         users = new TableScan(engine, "users");
-        seatGroups = new TableScan(engine, "seat-groups");
     }
 
     Engine engine()
@@ -145,11 +156,14 @@ final class ForeignMessages implements EventObserver
     {
         outputs.clear();
         codes.clear();
+        nextIds.clear();
         versions.clear();
         blocksByCommand.clear();
         filtersByCommand.clear();
         lackingByCommand.clear();
         offers.clear();
+        served.clear();
+        handOvers.clear();
         heldSeq = Long.MAX_VALUE;
         commandsBefore = engine.commandsApplied();
         if (payload == null)
@@ -170,6 +184,8 @@ final class ForeignMessages implements EventObserver
             final StartInstanceDecoder start =
                 new StartInstanceDecoder().wrapAndApplyHeader(event, 0, new MessageHeaderDecoder());
             codes.put(start.instanceId(), start.code());
+            nextIds.put(start.instanceId(),
+                engine.tables().get(engine.tables().indexOf(InstanceRecordDecoder.TEMPLATE_ID)).nextId());
             versions.put(start.instanceId(), start.version());
         }
         if (FrameSchema.templateId(event, 0) == OfferSeatDecoder.TEMPLATE_ID)
@@ -177,8 +193,17 @@ final class ForeignMessages implements EventObserver
             final OfferSeatDecoder offer =
                 new OfferSeatDecoder().wrapAndApplyHeader(event, 0, new MessageHeaderDecoder());
             recordBlocks();
-            offers.add(new SeatOffer(engine.commandsApplied() - commandsBefore, offer.instanceId(), offer.userId(),
-                seatGroups.get(offer.userId(), "group")));
+            served.add(offer.userId());
+            offers.add(new SeatOffer(engine.commandsApplied() - commandsBefore, offer.instanceId(), offer.userId()));
+        }
+        if (FrameSchema.templateId(event, 0) == HandOverDecoder.TEMPLATE_ID)
+        {
+            final HandOverDecoder asked =
+                new HandOverDecoder().wrapAndApplyHeader(event, 0, new MessageHeaderDecoder());
+            served.add(asked.userId());
+            handOvers.add(new HandOver(engine.commandsApplied() - commandsBefore,
+                asked.code() == RefusalCode.NONE ? asked.userId() : 0, asked.transferId(), asked.toInstanceId(),
+                asked.toArea()));
         }
         if (FrameSchema.templateId(event, 0) == CommandsHeldDecoder.TEMPLATE_ID)
         {
@@ -204,6 +229,7 @@ final class ForeignMessages implements EventObserver
     {
         recordBlocks();
         observers.forEach((observer) -> observer.onUserMessage(userId, message));
+        served.add(message.requestSeq() == 0 ? 0 : userId);
         final boolean isForeign = model.followed != null ||
             !EventFieldsReader.isKnownUserMessage(FrameSchema.templateId(message.buffer(), 0));
         UnsafeBuffer copy = null;
@@ -266,16 +292,28 @@ final class ForeignMessages implements EventObserver
         return codes.getOrDefault(instanceId, 0L);
     }
 
-    /** Returns the seats that the present command has offered. The model has no parties, so it learns them here. */
+    /** Returns the id that follows the random gap behind a room that the present entry has created. */
+    long nextIdAfter(final long instanceId)
+    {
+        return nextIds.get(instanceId);
+    }
+
+    /** Returns the seats that the present command has offered. */
     List<SeatOffer> offers()
     {
         return offers.stream().filter((offer) -> offer.command == model.commands).toList();
     }
 
-    /** Returns the group in which the present command has offered a user a seat, or 0. */
-    long groupOf(final long userId)
+    /** Returns the request of the present command to hand a user over, or null. */
+    HandOver handOverOf(final long userId)
     {
-        return offers().stream().filter((offer) -> offer.userId == userId).mapToLong(SeatOffer::groupId).sum();
+        return handOvers.stream().filter((it) -> it.command == model.commands && it.userId == userId).findFirst()
+            .orElse(null);
+    }
+
+    List<Long> served()
+    {
+        return served;
     }
 
     /** Skips the recorded message that the model has just predicted. */
@@ -304,6 +342,12 @@ final class ForeignMessages implements EventObserver
     void passOver()
     {
         addWhile((output) -> output.isForeign() || output instanceof UserOutput);
+    }
+
+    /** Like {@link #passOver}, but only until a condition holds. */
+    void passOverUntil(final BooleanSupplier isDone)
+    {
+        addWhile((output) -> !isDone.getAsBoolean() && (output.isForeign() || output instanceof UserOutput));
     }
 
     private void addWhile(final Predicate<Output> condition)
@@ -346,22 +390,8 @@ final class ForeignMessages implements EventObserver
             model.users.get(message.userId).mailbox.addForeign(message.message);
             if (model.followed != null)
             {
-                model.followed.onMessage(model.users.get(message.userId), message.message.requestSeq(), message.frame);
+                model.followed.onMessage(model.users.get(message.userId), message.frame);
             }
         }
-    }
-
-    /** Returns the next foreign event of the present command that has a template, or null. */
-    DirectBuffer find(final int templateId)
-    {
-        for (final Output output : outputs)
-        {
-            if (output.command() == model.commands && output instanceof NodeOutput event && event.isForeign() &&
-                FrameSchema.templateId(event.foreign, 0) == templateId)
-            {
-                return event.foreign;
-            }
-        }
-        return null;
     }
 }

@@ -11,7 +11,6 @@ import io.muster.codecs.InstanceNotStartedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.JoinDecoder;
-import io.muster.codecs.JoinRoomByFilterDecoder;
 import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MakeDurableDecoder;
@@ -95,7 +94,8 @@ final class ModelCommands
                 requests.on(from, new SeatDeclinedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case SeatReleasedDecoder.TEMPLATE_ID ->
                 requests.on(from, new SeatReleasedDecoder().wrapAndApplyHeader(buffer, offset, header));
-            case RequestTransferDecoder.TEMPLATE_ID -> model.transfers.begin(model.users.get(second(buffer, at)));
+            case RequestTransferDecoder.TEMPLATE_ID ->
+                model.transfers.onRequested(model.users.get(second(buffer, at)));
             case SeatHandedOverDecoder.TEMPLATE_ID ->
                 model.transfers.on(from, new SeatHandedOverDecoder().wrapAndApplyHeader(buffer, offset, header));
             case DescribeInstanceDecoder.TEMPLATE_ID ->
@@ -198,7 +198,7 @@ final class ModelCommands
         }
         if (model.followed != null)
         {
-            model.followed.onRequest(user);
+            model.foreign.passOver();
             return;
         }
         final int instanceId = MessageHeaderDecoder.ENCODED_LENGTH + Long.BYTES;
@@ -212,8 +212,6 @@ final class ModelCommands
                 rooms.on(user, new CreateRoomDecoder().wrapAndApplyHeader(message, 0, header));
             case JoinRoomDecoder.TEMPLATE_ID ->
                 rooms.on(user, new JoinRoomDecoder().wrapAndApplyHeader(message, 0, header));
-            case JoinRoomByFilterDecoder.TEMPLATE_ID ->
-                rooms.on(user, new JoinRoomByFilterDecoder().wrapAndApplyHeader(message, 0, header));
             case TravelDecoder.TEMPLATE_ID ->
                 model.transfers.on(user, new TravelDecoder().wrapAndApplyHeader(message, 0, header));
             case LeaveDecoder.TEMPLATE_ID -> requests.leave(user, message.getLong(instanceId));

@@ -156,6 +156,8 @@ final class ModelMailbox
 
     private void deliver(final StoredMessage message)
     {
+        user.unanswered.remove(message.requestSeq);
+        user.entry = user.entry != null && user.entry.requestSeq() == message.requestSeq ? null : user.entry;
         messages.removeIf((it) -> message.isTopic() && it.topic == message.topic);
         send(message);
         if (!hasRoomFor(message))

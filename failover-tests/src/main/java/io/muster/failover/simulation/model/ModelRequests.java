@@ -18,7 +18,6 @@ import io.muster.failover.simulation.event.EventFields;
 import io.muster.game.GameType;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
@@ -55,8 +54,7 @@ final class ModelRequests
         user.mailbox.onAck(request.ackedEventSeq());
         if (requestSeq <= user.requestSeq)
         {
-            final boolean isWaiting = requestSeq > 0 && requestSeq == user.seatRequestSeq;
-            if (!isWaiting && !user.mailbox.sendAnswer(requestSeq))
+            if (!user.unanswered.contains(requestSeq) && !user.mailbox.sendAnswer(requestSeq))
             {
                 ModelMailbox.refuseOnce(model.events, from, user.id, requestSeq, RefusalCode.REQUEST_STALE);
             }
@@ -68,6 +66,7 @@ final class ModelRequests
             user.mailbox.acknowledgeByRequest(playerVersion < 2 ? 1 : UNANSWERED_MAX);
         }
         user.requestSeq = requestSeq;
+        user.unanswered.add(requestSeq);
         model.touched.add(user);
         return user;
     }
@@ -158,7 +157,6 @@ final class ModelRequests
         user.instance = instance;
         user.seat = seat;
         user.isAccepted = false;
-        user.groupId = model.foreign.groupOf(user.id);
         user.seatRequestSeq = requestSeq;
         if (!user.isSpectator())
         {
@@ -211,16 +209,15 @@ final class ModelRequests
             {
                 instance.graceMs = graceSeconds * 1_000L;
             }
-            instance.users.stream().map(ModelUser::group).distinct().toList().forEach(this::seatIfAccepted);
+            instance.users.forEach(this::seatIfAccepted);
         }
     }
 
-    private void seatIfAccepted(final List<ModelUser> group)
+    private void seatIfAccepted(final ModelUser user)
     {
-        if (group.stream().allMatch((user) -> user.isAccepted && user.instance.isRunning))
+        if (user.isSeated())
         {
-            group.forEach((user) -> user.groupId = 0);
-            group.forEach(this::seated);
+            seated(user);
         }
     }
 
@@ -278,7 +275,7 @@ final class ModelRequests
         {
             user.isAccepted = true;
             model.touched.add(user);
-            seatIfAccepted(user.group());
+            seatIfAccepted(user);
         }
     }
 

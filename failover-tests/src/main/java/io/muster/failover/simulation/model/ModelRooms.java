@@ -1,23 +1,22 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.JoinDecoder;
-import io.muster.codecs.JoinRoomByFilterDecoder;
 import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceEncoder;
 import io.muster.codecs.seat.Causes;
 import io.muster.codecs.seat.RoomLimits;
-import io.muster.failover.simulation.runtime.InvariantViolation;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Applies the requests that create and join rooms to the model. Only the random codes are taken from the engine. */
+/** Applies the requests that create and join rooms to the model. Only random codes and ids are from the engine. */
 final class ModelRooms
 {
     private static final long GUESS_INTERVAL_MS = 10_000;
@@ -66,12 +65,6 @@ final class ModelRooms
             GameTypes.head(request.buffer(), request.offset() + CreateRoomDecoder.gameTypeEncodingOffset());
         final RoomKind kind = kindOf(type, request.seatsMax(), attributes, parameters);
 
-        if (request.isForParty() == BooleanType.TRUE)
-        {
-            seatParty(user, kind, request.joinDataLength());
-            return;
-        }
-
         final boolean joinsExisting = user.instance == null && request.joinsExisting() == BooleanType.TRUE;
         if (joinsExisting && model.foreign.lacksBlocks(user))
         {
@@ -84,43 +77,20 @@ final class ModelRooms
             requests.offer(user, existing, user.requestSeq, request.joinDataLength());
             return;
         }
+        final boolean isGuarded = model.featureLevel >= Capability.GUARDED_ROOMS.level();
+        final boolean hasCode = request.hasCode() == BooleanType.TRUE;
+        final boolean hasSecretId = isGuarded && !hasCode && request.isUnlisted() == BooleanType.TRUE;
+        final List<ForeignMessages.SeatOffer> offers = model.foreign.offers();
+        if (hasSecretId && !offers.isEmpty())
+        {
+            model.nextInstanceId = Math.max(model.nextInstanceId, offers.getFirst().instanceId());
+        }
         final ModelInstance created = create(user, kind, request.joinDataLength());
         if (created != null)
         {
-            created.isUnlisted = request.isUnlisted() == BooleanType.TRUE;
-            created.code = request.hasCode() == BooleanType.TRUE ? model.foreign.codeOf(created.id) : 0;
-        }
-    }
-
-    void on(final ModelUser user, final JoinRoomByFilterDecoder request)
-    {
-        request.conditions().forEach((condition) -> {});
-        seatParty(user, null, request.joinDataLength());
-    }
-
-    /**
-     * Takes the refusal, or the room and the members, from the engine. Checks these, and predicts the seats.
-     *
-     * @param kind of the listed room that the request may create, or null.
-     */
-    private void seatParty(final ModelUser leader, final RoomKind kind, final int joinBytes)
-    {
-        final List<ForeignMessages.SeatOffer> offers = model.foreign.offers();
-        if (offers.isEmpty())
-        {
-            model.foreign.passOver();
-            return;
-        }
-
-        final ModelInstance existing = model.instances.get(offers.get(0).instanceId());
-        final ModelInstance instance = existing == null ? create(leader, kind, joinBytes) : existing;
-        for (final ForeignMessages.SeatOffer offer : offers.subList(existing == null ? 1 : 0, offers.size()))
-        {
-            final ModelUser member = model.users.get(offer.userId());
-            InvariantViolation.check(
-                instance != null && member.instance == null && refusalOf(instance, false) == RefusalCode.NONE,
-                "PartySeatedWhole", member + " is offered a seat that it cannot take");
-            requests.offer(member, instance, member == leader ? leader.requestSeq : 0, joinBytes);
+            model.nextInstanceId = hasSecretId ? model.foreign.nextIdAfter(created.id) : model.nextInstanceId;
+            created.isUnlisted = request.isUnlisted() == BooleanType.TRUE || isGuarded && hasCode && !joinsExisting;
+            created.code = hasCode ? model.foreign.codeOf(created.id) : 0;
         }
     }
 
@@ -177,11 +147,6 @@ final class ModelRooms
 
     void on(final ModelUser user, final JoinRoomDecoder request)
     {
-        if (request.isForParty() == BooleanType.TRUE)
-        {
-            seatParty(user, null, request.joinDataLength());
-            return;
-        }
         join(user, request.instanceId(), request.code(), request.isSpectator() == BooleanType.TRUE,
             request.joinDataLength());
     }
@@ -192,7 +157,7 @@ final class ModelRooms
         final ModelInstance instance = code == 0 ? model.instances.get(instanceId) :
             model.instances.values().stream().filter((it) -> it.code == code).findFirst().orElse(null);
         RefusalCode refusal = user.instance != null ? refusalOfSeat(user) :
-            code == 0 ? refusalOfId(instance, instanceId) : guess(user, instance);
+            code == 0 ? refusalOfId(user, instance, instanceId) : guess(user, instance);
         if (refusal == RefusalCode.NONE)
         {
             final RefusalCode blocked = refusalOfBlocks(user, instance, false);
@@ -222,8 +187,14 @@ final class ModelRooms
         return players.stream().anyMatch(model.foreign::lacksBlocks) ? RefusalCode.BLOCKS_UNKNOWN : RefusalCode.NONE;
     }
 
-    private RefusalCode refusalOfId(final ModelInstance instance, final long instanceId)
+    private RefusalCode refusalOfId(final ModelUser user, final ModelInstance instance, final long instanceId)
     {
+        final boolean isGuess = model.featureLevel >= Capability.GUARDED_ROOMS.level() && instanceId > 0 &&
+            instanceId < model.nextInstanceId && (instance == null || instance.isUnlisted);
+        if (isGuess && guess(user, instance) != RefusalCode.NONE)
+        {
+            return RefusalCode.INSTANCE_ENDED;
+        }
         if (instance == null)
         {
             return instanceId > 0 && instanceId < model.nextInstanceId ?

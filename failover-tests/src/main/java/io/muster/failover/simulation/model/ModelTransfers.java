@@ -3,15 +3,12 @@ package io.muster.failover.simulation.model;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.GameTypes;
-import io.muster.codecs.HandOverDecoder;
-import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.TravelDecoder;
 import io.muster.failover.simulation.runtime.InvariantViolation;
 import io.muster.master.engine.command.ApplyResult;
-import org.agrona.DirectBuffer;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,6 +32,11 @@ final class ModelTransfers
     private enum Phase
     {
         LEAVING, ARRIVING, RETURNING
+    }
+
+    /** The request of a player for an area or an instance. */
+    record Entry(long requestSeq, long area, int joinBytes)
+    {
     }
 
     private record Area(long type, int capacity, int idleMs)
@@ -74,25 +76,52 @@ final class ModelTransfers
 
     void on(final ModelUser user, final TravelDecoder request)
     {
-        final List<ForeignMessages.SeatOffer> offers = model.foreign.offers();
-        if (!offers.isEmpty())
+        if (user.entry != null)
         {
-            requests.offer(user, targetOf(offers.get(0).instanceId(), request.area()), user.requestSeq,
-                request.joinDataLength());
+            user.mailbox.refused(user.entry.requestSeq, RefusalCode.GAME_NODES_FULL, 0);
+        }
+        user.entry = new Entry(user.requestSeq, request.area(), request.joinDataLength());
+        enter(user);
+    }
+
+    /** Follows an attempt of the engine. The entry stays if it waits for a game node. */
+    private void enter(final ModelUser user)
+    {
+        final Entry entry = user.entry;
+        final ForeignMessages.SeatOffer offer = model.foreign.offers().stream()
+            .filter((it) -> it.userId() == user.id && user.instance == null).findFirst().orElse(null);
+        if (offer != null)
+        {
+            user.entry = null;
+            requests.offer(user, targetOf(offer.instanceId(), entry.area), entry.requestSeq, entry.joinBytes);
         }
         else if (begin(user))
         {
-            user.seatRequestSeq = user.requestSeq;
+            user.entry = null;
+            user.seatRequestSeq = entry.requestSeq;
+        }
+        else
+        {
+            model.foreign.passOverUntil(() -> user.entry == null);
         }
     }
 
-    /** Follows a transfer that the engine has begun in this command. Returns false if there is none. */
-    boolean begin(final ModelUser user)
+    /** Follows the request of a game. @param user null if it is gone. */
+    void onRequested(final ModelUser user)
     {
-        final DirectBuffer event = model.foreign.find(HandOverDecoder.TEMPLATE_ID);
-        final HandOverDecoder asked =
-            event == null ? null : new HandOverDecoder().wrapAndApplyHeader(event, 0, new MessageHeaderDecoder());
-        final boolean isBegun = asked != null && asked.code() == RefusalCode.NONE;
+        if (user != null)
+        {
+            begin(user);
+        }
+        model.foreign.passOver();
+    }
+
+    /** Follows a transfer that the engine has begun in this command. Returns false if there is none. */
+    private boolean begin(final ModelUser user)
+    {
+        final ForeignMessages.HandOver asked = model.foreign.handOverOf(user.id);
+        final boolean isBegun =
+            asked != null && !(transfers.containsKey(user) && transfers.get(user).id == asked.transferId());
         if (isBegun)
         {
             final Transfer transfer = new Transfer();
@@ -102,9 +131,8 @@ final class ModelTransfers
             transfer.kept.seats[transfer.keptSeat] = user;
             InvariantViolation.check(user.isSeated() && transfers.put(user, transfer) == null, "TransferKeepsUser",
                 user + " has no seat, or is in two transfers");
+            model.foreign.catchUp();
         }
-
-        model.foreign.passOver();
         return isBegun;
     }
 
@@ -260,6 +288,8 @@ final class ModelTransfers
 
     void tick()
     {
+        model.foreign.served().stream().distinct().map(model.users::get).filter((it) -> it != null && it.entry != null)
+            .forEach(this::enter);
         final List<Long> due = dueMs.entrySet().stream()
             .filter((it) -> it.getValue() <= model.nowMs || !model.instances.get(it.getKey()).node.isOpen())
             .sorted(Map.Entry.comparingByValue()).map(Map.Entry::getKey).toList();

@@ -2,8 +2,9 @@ package io.muster.failover.simulation.model;
 
 import io.muster.codecs.seat.RoomLimits;
 
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A user in the model. */
@@ -41,12 +42,12 @@ public final class ModelUser
     ModelInstance instance;
     int seat;
     boolean isAccepted;
-    /** Equal for the users of an instance that wait for their seats together; otherwise 0. */
-    long groupId;
     /** The Create or Join that waits for a game node, or 0. */
     long seatRequestSeq;
-    /** The latest request that has a reply; only for {@link FollowedSeats}. */
-    long repliedSeq;
+    /** The requests without a reply. */
+    final Set<Long> unanswered = new HashSet<>();
+    /** The last Travel, until it has a seat or a reply; or null. */
+    ModelTransfers.Entry entry;
     final ModelMailbox mailbox;
 
     ModelUser(final long id, final long clientId, final String name, final MasterModel model)
@@ -59,13 +60,7 @@ public final class ModelUser
 
     boolean isSeated()
     {
-        return instance != null && isAccepted && instance.isRunning && groupId == 0;
-    }
-
-    /** Returns the users that wait together with this one, itself included, in the order of their offers. */
-    List<ModelUser> group()
-    {
-        return groupId == 0 ? List.of(this) : instance.users.stream().filter((it) -> it.groupId == groupId).toList();
+        return instance != null && isAccepted && instance.isRunning;
     }
 
     /** True if the user is in an instance without taking a seat. */

@@ -280,7 +280,6 @@ final class ModelUsers
 
     void vacate(final ModelUser user, final SeatReason reason)
     {
-        refuseCompanions(user, reason, RefusalCode.PARTY_CHANGED, 0);
         sendVacate(user, reason);
         free(user);
         model.transfers.onSeatLost(user, 0, null);
@@ -296,7 +295,6 @@ final class ModelUsers
     /** Takes a seat from a user on behalf of its game. */
     void revoke(final ModelUser user, final SeatReason reason, final RefusalCode code, final int gameTextBytes)
     {
-        refuseCompanions(user, reason, code, gameTextBytes);
         closeSeat(user, reason, code, gameTextBytes);
         final long instanceId = user.instance.id;
         free(user);
@@ -312,20 +310,6 @@ final class ModelUsers
             {
                 sendVacate(user, SeatReason.LEFT);
                 revoke(user, SeatReason.GAME_NODE_LOST, RefusalCode.INSTANCE_UNAVAILABLE, 0);
-            }
-        }
-    }
-
-    private void refuseCompanions(
-        final ModelUser user, final SeatReason reason, final RefusalCode code, final int gameTextBytes)
-    {
-        for (final ModelUser companion : user.group())
-        {
-            if (companion != user)
-            {
-                sendVacate(companion, SeatReason.LEFT);
-                closeSeat(companion, reason, code, gameTextBytes);
-                unseat(companion);
             }
         }
     }
@@ -388,7 +372,6 @@ final class ModelUsers
         user.instance.users.remove(user);
         user.instance = null;
         user.isAccepted = false;
-        user.groupId = 0;
         model.touched.add(user);
     }
 

@@ -48,6 +48,7 @@ public final class PartyFeature implements SimulatedFeature
             players.add(new PartyFacet(this, player));
             return players.get(player.index());
         });
+        world.checker().model().followSeats();
         world.checker().add(new OnePartyLeader());
         world.checker().add(seats);
     }

@@ -83,6 +83,19 @@ final class AreaDirectory
         return table.isInLevel() ? byName.find(name) : Slab.NONE;
     }
 
+    /** True if an area has a game. */
+    boolean hasGame(final long typeHead, final long typeTail)
+    {
+        final Slab slab = table.slab();
+        int area = slab.next(0);
+        while (area != Slab.NONE && (slab.getLong(area, GAME.offset()) != typeHead ||
+            slab.getLong(area, GAME.offset() + Long.BYTES) != typeTail))
+        {
+            area = slab.next(area + 1);
+        }
+        return area != Slab.NONE;
+    }
+
     /** True if a command names another record than the present one. Each definition gets a record with a new id. */
     boolean isStale(final DefineAreaDecoder command)
     {

@@ -11,8 +11,10 @@ import io.muster.codecs.RequestTransferDecoder;
 import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.TravelDecoder;
+import io.muster.codecs.TravelWithPartyDecoder;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
@@ -44,6 +46,9 @@ public final class Areas implements SeatFeature
     private final Transfers transfers;
     private final Journeys journeys;
     private final GroupRequests groups;
+    private final WaitingEntries waiting;
+    private final WaitingEntries.Entering alone = this::enter;
+    private final WaitingEntries.Entering withParty;
     private final Placement placement;
     private final SeatAssigner seats;
     private final Parties parties;
@@ -72,7 +77,12 @@ public final class Areas implements SeatFeature
         final Creations creations = new Creations(directories.tables(), events.outboxes());
         journeys = new Journeys(directories, transfers, new JourneyEvents(directories, transfers.travellers(), events),
             creations, neighbours, clock);
-        groups = new GroupRequests(directories, targets, journeys, creations, neighbours, players, clock);
+        groups = new GroupRequests(directories, targets, journeys, creations, neighbours, clock);
+        withParty = groups::enter;
+        waiting = new WaitingEntries(directories, players, placement, clock);
+        final GameTypeDirectory types = directories.gameTypes();
+        neighbours.requests().serve((type) -> areas.hasGame(types.head(type), types.tail(type)) ||
+            neighbours.matchmaking().hasQueueOf(types.head(type), types.tail(type)));
         seats.serve(transfers, journeys);
     }
 
@@ -160,7 +170,13 @@ public final class Areas implements SeatFeature
     public void on(final int user, final TravelDecoder request)
     {
         request.wrapJoinData(joinData);
-        travel(user, request.area(), request.instanceId(), joinData);
+        travel(user, request.area(), request.instanceId(), joinData, false);
+    }
+
+    public void on(final int user, final TravelWithPartyDecoder request)
+    {
+        request.wrapJoinData(joinData);
+        travel(user, request.area(), request.instanceId(), joinData, true);
     }
 
     public void on(final int user, final FollowPartyDecoder request)
@@ -173,20 +189,38 @@ public final class Areas implements SeatFeature
 
         request.wrapJoinData(joinData);
         travel(user, Keyword.NONE, targets.instanceOfParty(user),
-            joinData.capacity() == 0 ? parties.joinDataOf(user) : joinData);
+            joinData.capacity() == 0 ? parties.joinDataOf(user) : joinData, false);
     }
 
-    private void travel(final int user, final long area, final long instanceId, final DirectBuffer playerBytes)
+    private void travel(
+        final int user, final long area, final long instanceId, final DirectBuffer playerBytes, final boolean isOfParty)
+    {
+        waiting.cancel(user);
+        final RefusalCode refusal =
+            (isOfParty ? withParty : alone).enter(user, users.requestSeq(user), area, instanceId, playerBytes);
+        if (refusal != RefusalCode.NONE)
+        {
+            waiting.waitOrRefuse(user, refusal, area, isOfParty, playerBytes);
+        }
+    }
+
+    /** Returns the number of a user's request that waits for a game node, or 0. */
+    public long waitingRequestOf(final int user)
+    {
+        return waiting.requestSeqOf(user);
+    }
+
+    private RefusalCode enter(
+        final int user, final long requestSeq, final long area, final long instanceId, final DirectBuffer playerBytes)
     {
         final RefusalCode refusal = choose(user, area, instanceId, true);
         if (refusal != RefusalCode.NONE)
         {
-            players.refuse(user, refusal);
-            return;
+            return refusal;
         }
 
         final int target = targets.chosen();
-        users.replies().setSeatRequest(user, users.requestSeq(user));
+        users.replies().setSeatRequest(user, requestSeq);
         if (users.instanceId(user) == 0)
         {
             seats.offer(user, target, playerBytes, SeatAssigner.NO_BYTES, (short)0, parties.partyIdOf(user));
@@ -195,6 +229,7 @@ public final class Areas implements SeatFeature
         {
             transfers.begin(user, target);
         }
+        return RefusalCode.NONE;
     }
 
     /** @param user of the seat that the command is about, or NONE. */
@@ -267,6 +302,7 @@ public final class Areas implements SeatFeature
     {
         transfers.tick();
         journeys.tick();
+        waiting.tick(alone, withParty);
         final IntArrayList idle = layers.takeIdle();
         for (int i = 0; i < idle.size(); i++)
         {

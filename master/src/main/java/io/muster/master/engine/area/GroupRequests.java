@@ -5,14 +5,12 @@ import io.muster.codecs.CreateForCallerDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RequestGroupTransferDecoder;
 import io.muster.codecs.ShortGroupEncoder;
-import io.muster.codecs.TravelWithPartyDecoder;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.InstanceRequest;
-import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.party.Parties;
 import io.muster.master.engine.seat.Companions;
@@ -21,7 +19,6 @@ import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.seat.SeatRequests;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.function.IntPredicate;
 
@@ -31,7 +28,6 @@ import static io.muster.master.engine.slab.Slab.NONE;
 public final class GroupRequests
 {
     private final InstanceRequest wanted = new InstanceRequest();
-    private final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
     private final IntArrayList named = new IntArrayList(ShortGroupEncoder.numInGroupMaxValue(), NONE);
     private final IntPredicate isFree = this::isFree;
     private final Companions listed;
@@ -43,7 +39,6 @@ public final class GroupRequests
     private final Creations creations;
     private final SeatRequests requests;
     private final Parties parties;
-    private final PlayerMessages players;
     private final LogClock clock;
 
     // Of the request that is being handled.
@@ -59,7 +54,6 @@ public final class GroupRequests
         final Journeys journeys,
         final Creations creations,
         final AreaNeighbours neighbours,
-        final PlayerMessages players,
         final LogClock clock)
     {
         users = directories.users();
@@ -70,31 +64,29 @@ public final class GroupRequests
         this.creations = creations;
         requests = neighbours.requests();
         parties = neighbours.parties();
-        this.players = players;
         this.clock = clock;
         listed = new Companions(parties::joinDataOf);
     }
 
-    public void on(final int user, final TravelWithPartyDecoder request)
+    /** Takes the party of a leader to an area or an instance, as a {@link WaitingEntries.Entering}. */
+    RefusalCode enter(
+        final int user, final long requestSeq, final long area, final long instanceId, final DirectBuffer playerBytes)
     {
         final long presentId = users.instanceId(user);
         reset(presentId != 0 && instances.rooms().knowsGroups(instances.byId(presentId)) ? presentId : 0);
         RefusalCode refusal = parties.partyIdOf(user) == 0 ? RefusalCode.NOT_IN_PARTY : gather(user, true);
-        refusal = refusal != RefusalCode.NONE ? refusal :
-            targets.choose(user, group, request.area(), request.instanceId(), true);
+        refusal = refusal != RefusalCode.NONE ? refusal : targets.choose(user, group, area, instanceId, true);
         if (refusal == RefusalCode.NONE)
         {
-            request.wrapJoinData(joinData);
-            users.replies().setSeatRequest(user, users.requestSeq(user));
-            depart(JourneyOrigin.PARTY, user, targets.chosen(), joinData, 0);
-            return;
+            users.replies().setSeatRequest(user, requestSeq);
+            depart(JourneyOrigin.PARTY, user, targets.chosen(), playerBytes, 0);
         }
 
         if (refusal == RefusalCode.USER_DETACHED)
         {
             parties.onPartyRefused(group.partyId(), causeId, refusal);
         }
-        players.refuse(user, refusal);
+        return refusal;
     }
 
     public void on(final Node from, final RequestGroupTransferDecoder command)

@@ -286,6 +286,12 @@ public final class InstanceDirectory
         return id > 0 && id < table.nextId();
     }
 
+    /** Leaves some ids unused. They count as ids of instances that have ended. */
+    public void skipIds(final long count)
+    {
+        table.restoreNextId(table.nextId() + count);
+    }
+
     /** Returns the oldest running instance of a game type with a free seat and a higher id, or {@link #NONE}. */
     public int openAfter(final int type, final long id)
     {

@@ -195,6 +195,12 @@ public final class RoomDirectory
         return get(instance, RoomFields.IS_PRIVATE) != 0;
     }
 
+    /** True if a player has created the instance. */
+    public boolean isOfPlayer(final int instance)
+    {
+        return get(instance, RoomFields.CREATE_KEY) != 0;
+    }
+
     /** True if the players of an instance may have tickets, and may ask for rooms. */
     public boolean keepsTickets(final int instance)
     {

@@ -56,6 +56,14 @@ public final class GameEvents
         outboxes.send(gameNodeOf(instance), HEADER_BYTES + startInstance.encodedLength());
     }
 
+    /** Starts the room of a player. @param isServed true if a queue or an area creates instances of its game. */
+    public void startRoom(final int instance, final long seed, final InstanceRequest request, final boolean isServed)
+    {
+        writeStart(instance, seed, 0);
+        request.putInto(startInstance.isServed(isServed ? BooleanType.TRUE : BooleanType.FALSE));
+        outboxes.send(gameNodeOf(instance), HEADER_BYTES + startInstance.encodedLength());
+    }
+
     /** Starts the instance of a match. */
     public void startInstance(final int instance, final long seed, final long queue, final DirectBuffer parameters)
     {
@@ -74,6 +82,7 @@ public final class GameEvents
             .matchId(instances.matchId(instance))
             .queue(queue)
             .area(Keyword.NONE)
+            .isServed(BooleanType.FALSE)
             .version(instances.versions().nameOf(instance))
             .code(instances.rooms().code(instance))
             .isPrivate(instances.rooms().isPrivate(instance) ? BooleanType.TRUE : BooleanType.FALSE)

@@ -99,7 +99,13 @@ public final class PlayerMessages
     /** Refuses the user's latest request, and counts the refusal. */
     public void refuse(final int user, final RefusalCode code)
     {
-        refused(user, users.requestSeq(user), code, CauseText.NONE);
+        refuse(user, users.requestSeq(user), code);
+    }
+
+    /** Refuses a request that has waited, and counts the refusal. */
+    public void refuse(final int user, final long requestSeq, final RefusalCode code)
+    {
+        refused(user, requestSeq, code, CauseText.NONE);
         refusals.count(code);
     }
 

@@ -320,8 +320,8 @@ final class MatchDirectory
         {
             matches.put(match, HAS_RESULT, 1);
             endBackfill(instanceId);
-            results.add(matches.get(match, QUEUE), command, rosters, byInstance);
-            stream.addMatch(matches.get(match, QUEUE), command, rosters, byInstance);
+            final long resultId = results.add(matches.get(match, QUEUE), command, rosters, byInstance);
+            stream.addMatch(matches.get(match, QUEUE), resultId, command, rosters, byInstance);
         }
     }
 

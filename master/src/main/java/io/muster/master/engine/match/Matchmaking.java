@@ -98,7 +98,7 @@ public final class Matchmaking implements SeatFeature
         tickets = new TicketEpochs(directories, queues, storedTickets, seats, events);
         matches = new MatchDirectory(directories, bytes, outboxes, clock);
         results = new ResultLog(directories, outboxes, resultIds);
-        streamedResults = new StreamedResults(directories, resultEvents);
+        streamedResults = new StreamedResults(directories, resultEvents, queues);
         placer = new MatchPlacer(
             directories, tickets, matches, placement, seats, blocks, events.games(), clock);
         groups = seats.groups();
@@ -116,6 +116,12 @@ public final class Matchmaking implements SeatFeature
     public boolean hasQueue(final long queue)
     {
         return queues.stateOf(queue) != QueueState.DELETED;
+    }
+
+    /** True if a queue is known to create instances of a game. */
+    public boolean hasQueueOf(final long typeHead, final long typeTail)
+    {
+        return queues.hasGame(typeHead, typeTail);
     }
 
     /** Returns the number of queues that can be added; {@link Integer#MAX_VALUE} if this one exists. */
@@ -320,7 +326,13 @@ public final class Matchmaking implements SeatFeature
 
     public void on(final Node from, final PlaceMatchDecoder command)
     {
-        reply(from, command.matchId(), placer.on(command, queues.stateOf(command.queue())));
+        final RefusalCode refusal = placer.on(command, queues.stateOf(command.queue()));
+        if (refusal == RefusalCode.NONE)
+        {
+            queues.setGame(
+                command.queue(), command.buffer(), command.offset() + PlaceMatchDecoder.gameTypeEncodingOffset());
+        }
+        reply(from, command.matchId(), refusal);
     }
 
     public void on(final Node from, final PutQueueDecoder command)

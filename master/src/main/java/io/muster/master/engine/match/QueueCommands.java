@@ -51,6 +51,10 @@ final class QueueCommands
         {
             define(known, command.sbeRewind());
         }
+        else
+        {
+            setGame(command);
+        }
     }
 
     private RefusalCode define(final int known, final PutQueueDecoder command)
@@ -69,7 +73,18 @@ final class QueueCommands
         route.state = route.state == QueueState.DELETED ? QueueState.OPEN : route.state;
         assignOwner(queue, route.ranges);
         queues.save(queue);
+        setGame(command);
         return RefusalCode.NONE;
+    }
+
+    /** The versions that an earlier release has deployed do not name the games of their queues. */
+    private void setGame(final PutQueueDecoder command)
+    {
+        if (command.actingVersion() >= PutQueueDecoder.gameTypeSinceVersion())
+        {
+            queues.setGame(
+                command.queue(), command.buffer(), command.offset() + PutQueueDecoder.gameTypeEncodingOffset());
+        }
     }
 
     RefusalCode on(final ChangeQueueDecoder command)

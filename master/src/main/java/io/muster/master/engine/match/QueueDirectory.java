@@ -1,6 +1,8 @@
 package io.muster.master.engine.match;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
+import io.muster.codecs.GameTypes;
 import io.muster.codecs.LogTimeEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeKind;
@@ -22,6 +24,7 @@ import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.outbox.Outbox;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
+import io.muster.master.engine.slab.Hash64;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
@@ -37,7 +40,7 @@ final class QueueDirectory
     private static final TableDefinition QUEUES =
         new TableDefinition("queues", QueueRecordDecoder.TEMPLATE_ID, QueueRecordDecoder.BLOCK_LENGTH)
             .limit(QueueRoute.QUEUES_MAX)
-            .recordBytes(48)
+            .recordBytes(56)
             .firstLevel(4);
     private static final Field ID = QUEUES.id("id", QueueRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field NAME = QUEUES.keyword("name", QueueRecordDecoder.queueEncodingOffset());
@@ -45,6 +48,8 @@ final class QueueDirectory
         Long.BYTES);
     private static final Field TIME_SENT_MS =
         QUEUES.internal("time-sent-ms", QueueRecordDecoder.timeSentMsEncodingOffset(), Long.BYTES);
+    private static final Field GAME_KEY =
+        QUEUES.internal("game-key", QueueRecordDecoder.gameKeyEncodingOffset(), Long.BYTES);
     private static final int PART_BYTES = 960;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -168,6 +173,27 @@ final class QueueDirectory
             room -= load(queue).state == QueueState.DELETED ? 0 : 1;
         }
         return room;
+    }
+
+    /** Notes the game of a queue that exists. @param index of a game type in a message. */
+    void setGame(final long name, final DirectBuffer message, final int index)
+    {
+        if (level.has(Capability.GUARDED_ROOMS))
+        {
+            slab.put(byName(name), GAME_KEY, Hash64.of(GameTypes.head(message, index), GameTypes.tail(message, index)));
+        }
+    }
+
+    /** True if a queue is known to have a game. */
+    boolean hasGame(final long typeHead, final long typeTail)
+    {
+        int queue = next(0);
+        while (queue != Slab.NONE &&
+            (slab.get(queue, GAME_KEY) != Hash64.of(typeHead, typeTail) || load(queue).state == QueueState.DELETED))
+        {
+            queue = next(queue + 1);
+        }
+        return queue != Slab.NONE;
     }
 
     boolean hasDefinition(final int queue, final DirectBuffer definition)

@@ -1,9 +1,11 @@
 package io.muster.master.engine.match;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ReportResultDecoder;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Slab;
 
@@ -93,8 +95,39 @@ final class ReportedRanks
     /** True if a player has left or was released, and the game has ranked the player itself. */
     boolean hasOwnRank(final Slab rosters, final int row)
     {
-        return (rosters.get(row, RosterFields.HAS_LEFT) != 0 || isReleased[(int)rosters.get(row, RosterFields.SEAT)]) &&
-            rankOfUser(rosters.get(row, RosterFields.USER)) != UNNAMED;
+        return hasLeft(rosters, row) && rankOfUser(rosters.get(row, RosterFields.USER)) != UNNAMED;
+    }
+
+    /**
+     * True if a player has left a side that has played on, and has only the rank of its seat. A side is a team, or in a
+     * match of one team the players with one rank. So a player that leaves after its own end keeps what it has reached.
+     */
+    boolean hasLeftSide(final Slab rosters, final GroupIndex byInstance, final int row)
+    {
+        if (!level.has(Capability.FAIR_RESULTS) || of(rosters, row) == 0 || !hasLeft(rosters, row) ||
+            hasOwnRank(rosters, row))
+        {
+            return false;
+        }
+
+        boolean hasOtherTeams = false;
+        boolean hasMate = false;
+        boolean hasPeer = false;
+        for (int other = byInstance.first(rosters.get(row, RosterFields.INSTANCE)); other != Slab.NONE;
+            other = byInstance.next(other))
+        {
+            final boolean isOfTeam = rosters.get(other, RosterFields.TEAM) == rosters.get(row, RosterFields.TEAM);
+            final boolean hasStayed = of(rosters, other) != 0 && !hasLeft(rosters, other);
+            hasOtherTeams |= !isOfTeam;
+            hasMate |= hasStayed && isOfTeam;
+            hasPeer |= hasStayed && of(rosters, other) == of(rosters, row);
+        }
+        return hasOtherTeams ? hasMate : hasPeer;
+    }
+
+    private boolean hasLeft(final Slab rosters, final int row)
+    {
+        return rosters.get(row, RosterFields.HAS_LEFT) != 0 || isReleased[(int)rosters.get(row, RosterFields.SEAT)];
     }
 
     private int rankOfUser(final long userId)

@@ -57,10 +57,14 @@ public final class ResultLog
         RESULTS.internal("result-id", ResultRecordDecoder.resultIdEncodingOffset(), Long.BYTES);
     private static final Field IS_REPLACED =
         RESULTS.internal("replaced", ResultRecordDecoder.reservedEncodingOffset(), Byte.BYTES);
-    private static final Field HAS_OWN_RANK =
+    private static final Field LEAVER =
         RESULTS.internal("own-rank", ResultRecordDecoder.reservedEncodingOffset() + Byte.BYTES, Byte.BYTES);
     private static final Field CLIENT_TAG =
         RESULTS.internal("client-tag", ResultRecordDecoder.reservedEncodingOffset() + Short.BYTES, Short.BYTES);
+
+    /** The values of {@link #LEAVER}. */
+    private static final int OWN_RANK = 1;
+    private static final int LEFT_SIDE = 2;
 
     private final ResultsEncoder results = new ResultsEncoder();
     private final ReportedRanks ranks;
@@ -82,7 +86,8 @@ public final class ResultLog
         level = directories.settings().level();
     }
 
-    void add(final long queue, final ReportResultDecoder command, final Slab rosters, final GroupIndex byInstance)
+    /** Returns the id of the result if it changes the ratings of accounts, and otherwise 0. */
+    long add(final long queue, final ReportResultDecoder command, final Slab rosters, final GroupIndex byInstance)
     {
         ranks.read(command);
         int players = 0;
@@ -104,10 +109,12 @@ public final class ResultLog
                 slab.put(slot, PLAYERS, players);
                 slab.put(slot, PLAYERS_LEFT, firstSeq + players - table.nextId());
                 slab.put(slot, IS_REPLACED, isReplaced(rosters, byInstance, row) ? 1 : 0);
-                slab.put(slot, HAS_OWN_RANK, ranks.hasOwnRank(rosters, row) ? 1 : 0);
+                slab.put(slot, LEAVER, ranks.hasLeftSide(rosters, byInstance, row) ? LEFT_SIDE :
+                    ranks.hasOwnRank(rosters, row) ? OWN_RANK : 0);
             }
         }
         outboxes.sendToAll(nodes, NodeKind.MATCH, encode(firstSeq));
+        return players > 1 ? resultId : 0;
     }
 
     /** True if a later player has had the same seat, and is rated. */
@@ -179,7 +186,8 @@ public final class ResultLog
                 .team((short)slab.get(slot, TEAM)).rank((short)slab.get(slot, RANK))
                 .playersLeft((short)slab.get(slot, PLAYERS_LEFT)).players((short)slab.get(slot, PLAYERS))
                 .isReplaced(slab.get(slot, IS_REPLACED) == 0 ? BooleanType.FALSE : BooleanType.TRUE)
-                .hasOwnRank(slab.get(slot, HAS_OWN_RANK) == 0 ? BooleanType.FALSE : BooleanType.TRUE);
+                .hasOwnRank(slab.get(slot, LEAVER) == OWN_RANK ? BooleanType.TRUE : BooleanType.FALSE)
+                .hasLeftTeam(slab.get(slot, LEAVER) == LEFT_SIDE ? BooleanType.TRUE : BooleanType.FALSE);
         }
         return results.limit();
     }

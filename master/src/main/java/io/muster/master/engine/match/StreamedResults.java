@@ -1,9 +1,12 @@
 package io.muster.master.engine.match;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ReportResultDecoder;
 import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.RoomDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.slab.Slab;
@@ -15,18 +18,26 @@ final class StreamedResults
     private final ReportedRanks ranks;
     private final UserDirectory users;
     private final InstanceDirectory instances;
+    private final RoomDirectory rooms;
+    private final GameTypeDirectory gameTypes;
     private final ResultEvents events;
+    private final QueueDirectory queues;
 
-    StreamedResults(final Directories directories, final ResultEvents events)
+    StreamedResults(final Directories directories, final ResultEvents events, final QueueDirectory queues)
     {
         ranks = new ReportedRanks(directories);
         users = directories.users();
         instances = directories.instances();
+        rooms = directories.rooms();
+        gameTypes = directories.gameTypes();
         this.events = events;
+        this.queues = queues;
     }
 
-    /** Adds the result of a match, with the players that are rated. */
-    void addMatch(final long queue, final ReportResultDecoder command, final Slab rosters, final GroupIndex byInstance)
+    /** Adds the result of a match, with the players that are rated. A leaver of the best side gets the last rank. */
+    void addMatch(
+        final long queue, final long resultId, final ReportResultDecoder command, final Slab rosters,
+        final GroupIndex byInstance)
     {
         if (!events.isOn())
         {
@@ -34,14 +45,22 @@ final class StreamedResults
         }
 
         ranks.read(command.sbeRewind());
+        int best = Integer.MAX_VALUE;
+        int last = 0;
+        for (int row = byInstance.first(command.instanceId()); row != Slab.NONE; row = byInstance.next(row))
+        {
+            best = ranks.of(rosters, row) == 0 ? best : Math.min(best, ranks.of(rosters, row));
+            last = Math.max(last, ranks.of(rosters, row));
+        }
         for (int row = byInstance.first(command.instanceId()); row != Slab.NONE; row = byInstance.next(row))
         {
             events.addPlayer(rosters.get(row, RosterFields.USER), RosterFields.accountId(rosters, row),
                 (int)rosters.get(row, RosterFields.SEAT), (int)rosters.get(row, RosterFields.TEAM),
-                ranks.of(rosters, row));
+                ranks.of(rosters, row) == best && ranks.hasLeftSide(rosters, byInstance, row) ?
+                Math.max(last, best + 1) : ranks.of(rosters, row));
         }
 
-        events.append(instances.byId(command.instanceId()), queue);
+        events.append(instances.byId(command.instanceId()), queue, resultId, false);
     }
 
     /** Adds the result of a room. Without a roster, a player that has left is known only if the game names it. */
@@ -69,7 +88,11 @@ final class StreamedResults
             addIfGone(ranks.namedUserId(i), instanceId);
         }
 
-        events.append(instance, 0);
+
+        // Players could win such a room from themselves, again and again.
+        final int type = instances.type(instance);
+        events.append(instance, 0, 0, rooms.isOfPlayer(instance) && command.invitesRooms() != BooleanType.TRUE &&
+            queues.hasGame(gameTypes.head(type), gameTypes.tail(type)));
     }
 
     private void addIfGone(final long userId, final long instanceId)

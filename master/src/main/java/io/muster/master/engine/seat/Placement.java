@@ -1,6 +1,7 @@
 package io.muster.master.engine.seat;
 
 import io.muster.codecs.Capability;
+import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.VersionState;
 import io.muster.master.engine.directory.ClientTypes;
@@ -281,6 +282,28 @@ public final class Placement
             case CLIENT_OUTDATED -> 3;
             default -> 4;
         };
+    }
+
+    /**
+     * True if no game node is ready, or one may soon take instances again.
+     *
+     * @param downSinceMs a node whose last contact is earlier does not count.
+     */
+    public boolean awaitsNode(final long downSinceMs)
+    {
+        final int current = versions.in(VersionState.CURRENT);
+        boolean hasReady = false;
+        for (Node next = nodes.first(); next != null; next = nodes.next(next))
+        {
+            final boolean isReady = next.isUp() && !next.isSuspended() && !next.isDraining() && next.isResponsive() &&
+                next.mayStartMore() && (current == Slab.NONE || nodeVersions.hasLoaded(next, current));
+            if (next.kind() == NodeKind.GAME && !isReady && next.lastContactMs() >= downSinceMs)
+            {
+                return true;
+            }
+            hasReady |= next.kind() == NodeKind.GAME && isReady;
+        }
+        return !hasReady;
     }
 
     /** Adds the instance on the selected node, with the selected version. */

@@ -27,6 +27,8 @@ public final class RoomCodes
 {
     /** Without 0, 1, i, l and o, which players confuse. */
     private static final String CHARACTERS = "23456789abcdefghjkmnpqrstuvwxyz";
+    /** Ids stay exact in a double for 500 million unlisted rooms. */
+    private static final int GAP_BITS = 24;
     private static final int GUESS_BURST = 5;
     private static final long GUESS_INTERVAL_MS = 10_000;
     /** Beyond this number of users with wrong codes, the guesses of another user are forgotten. */
@@ -90,6 +92,13 @@ public final class RoomCodes
         }
         while (isTaken.test(code));
         return code;
+    }
+
+    /** Returns a number of ids to skip, which no player can compute. */
+    long drawGap(final int creator, final long salt)
+    {
+        final long secret = users.table().slab().get(creator, UserFields.KEY_GENERATION);
+        return keyed.of(secret, users.clientId(creator), ~clock.timestampMs(), salt) >>> Long.SIZE - GAP_BITS;
     }
 
     private long codeOf(final long random)

@@ -33,6 +33,8 @@ import io.muster.master.engine.slab.Hash64;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.function.IntPredicate;
+
 /**
  * Handles the requests of players for seats. The reply to a Create or Join waits for the game. Meanwhile further
  * requests for seats are refused, and all other requests get their replies at once.
@@ -64,6 +66,8 @@ public final class SeatRequests
     private final GameEvents gameEvents;
     private final LogClock clock;
     private final Blocks blocks;
+    private IntPredicate isServed;
+
     /** Of the request that is being handled. */
     private Companions companions = Companions.NONE;
     /** The instance that {@link #createPrivate} has opened. */
@@ -95,6 +99,12 @@ public final class SeatRequests
         gameEvents = events.games();
         this.clock = clock;
         this.blocks = blocks;
+    }
+
+    /** @param isTypeServed true for a game type of which a queue or an area creates instances. */
+    public void serve(final IntPredicate isTypeServed)
+    {
+        isServed = isTypeServed;
     }
 
     /** Returns the codes, which parties share with rooms. */
@@ -143,7 +153,10 @@ public final class SeatRequests
         final int existing = joinsExisting ? openRoom(user) : InstanceDirectory.NONE;
         if (existing == InstanceDirectory.NONE)
         {
-            create(user, request.isUnlisted() == BooleanType.TRUE, request.hasCode() == BooleanType.TRUE);
+            // Join or create asks for strangers.
+            final boolean hasCode = request.hasCode() == BooleanType.TRUE;
+            create(user, request.isUnlisted() == BooleanType.TRUE ||
+                hasCode && !joinsExisting && level.has(Capability.GUARDED_ROOMS), hasCode);
         }
         else
         {
@@ -213,7 +226,8 @@ public final class SeatRequests
         }
 
         rate.count(user, clock.nowMs());
-        final int instance = placement.open(clock.nowMs(), false);
+        final int instance = isUnlisted && !hasCode && level.has(Capability.GUARDED_ROOMS) ?
+            openWithSecretId(user) : placement.open(clock.nowMs(), false);
         if (level.hasRooms())
         {
             final long code = hasCode ? codes.draw(user, instances.id(instance)) : Keyword.NONE;
@@ -223,8 +237,18 @@ public final class SeatRequests
             final long region = placement.regionOf(user, companions) == 0 ? 0 : placement.selectedRegion();
             rooms.setOptions(instance, keyOf(region, seatsMax), code, isUnlisted);
         }
-        gameEvents.startInstance(instance, seedOf(instances.id(instance), clock.timestampMs()), wanted, Keyword.NONE);
+        gameEvents.startRoom(instance, seedOf(instances.id(instance), clock.timestampMs()), wanted,
+            isServed.test(instances.type(instance)));
         offer(user, instance, wanted.joinData());
+    }
+
+    /** The id of an unlisted room is its invitation, so the ids before and after it must not give it away. */
+    private int openWithSecretId(final int creator)
+    {
+        instances.skipIds(codes.drawGap(creator, instances.table().nextId()));
+        final int instance = placement.open(clock.nowMs(), false);
+        instances.skipIds(codes.drawGap(creator, instances.table().nextId()));
+        return instance;
     }
 
     /**
@@ -365,7 +389,7 @@ public final class SeatRequests
         companions = group;
         final int instance = instances.byId(instanceId);
         RefusalCode refusal = isSentByGame && instance != InstanceDirectory.NONE && rooms.isPrivate(instance) ?
-            RefusalCode.NONE : refusalOfId(user, instanceId);
+            RefusalCode.NONE : isSentByGame ? refusalOfId(user, instanceId) : refusalOfGuess(user, instanceId);
         refusal = refusal != RefusalCode.NONE ? refusal :
             rooms.isOver(instance) ? Causes.codeOf(rooms.endReason(instance)) : refusalOfPlayer(user, instance);
         refusal = refusal != RefusalCode.NONE ? refusal :
@@ -375,8 +399,8 @@ public final class SeatRequests
     }
 
     /**
-     * Ids are easy to guess. So an unlisted room that is private or has a code is unknown to those who only have its
-     * id, unless their party plays there.
+     * Most ids are easy to guess. So an unlisted room that is private or has a code is unknown to those who only have
+     * its id, unless their party plays there.
      */
     private RefusalCode refusalOfId(final int user, final long instanceId)
     {
@@ -392,10 +416,30 @@ public final class SeatRequests
             RefusalCode.INSTANCE_UNKNOWN : RefusalCode.NONE;
     }
 
+    /** Counts an id without an instance as a wrong code. Beyond their rate a user enters no unlisted room by its id. */
+    private RefusalCode refusalOfGuess(final int user, final long instanceId)
+    {
+        final int instance = instances.byId(instanceId);
+        if (level.has(Capability.GUARDED_ROOMS) && instances.hasExisted(instanceId))
+        {
+            final boolean mayGuess = codes.mayGuess(user);
+            if (instance == InstanceDirectory.NONE && mayGuess)
+            {
+                codes.countWrongGuess(user);
+            }
+            else if (instance != InstanceDirectory.NONE && !mayGuess && rooms.isUnlisted(instance) &&
+                !seats.journeys().hasMateIn(user, instanceId))
+            {
+                return RefusalCode.INSTANCE_ENDED;
+            }
+        }
+        return refusalOfId(user, instanceId);
+    }
+
     private void joinById(final int user, final long instanceId, final boolean isSpectator)
     {
         RefusalCode refusal = refusalOfJoiner(user, isSpectator);
-        refusal = refusal != RefusalCode.NONE ? refusal : refusalOfId(user, instanceId);
+        refusal = refusal != RefusalCode.NONE ? refusal : refusalOfGuess(user, instanceId);
         if (refusal == RefusalCode.NONE)
         {
             join(user, instances.byId(instanceId), isSpectator);
@@ -574,10 +618,22 @@ public final class SeatRequests
         return isAnySeated;
     }
 
+    /** Only the members of a journey are all asked before the first joins, and may pay. */
+    private boolean mayArriveTogether(final int user)
+    {
+        boolean mayArrive = companions.count() > 0 && level.has(Capability.WHOLE_STARTS) &&
+            seats.journeys().hasRoomFor(companions.seats());
+        for (int i = 0; i < companions.seats(); i++)
+        {
+            mayArrive &= !users.isAbsent(companions.member(user, i));
+        }
+        return mayArrive;
+    }
+
     private void offer(final int user, final int instance, final DirectBuffer playerBytes)
     {
         users.replies().setSeatRequest(user, users.requestSeq(user));
-        if (needsJourney(user))
+        if (needsJourney(user) || mayArriveTogether(user))
         {
             final JourneyKeeper journeys = seats.journeys();
             journeys.begin(companions.partyId() == 0 ? JourneyOrigin.PLAYER : JourneyOrigin.PARTY, instance);

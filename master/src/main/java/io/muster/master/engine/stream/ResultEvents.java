@@ -1,5 +1,6 @@
 package io.muster.master.engine.stream;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ResultNotedEncoder;
@@ -60,13 +61,15 @@ public final class ResultEvents
         }
     }
 
-    /** Appends the result with the players that were added. @param queue 0 for a room. */
-    public void append(final int instance, final long queue)
+    /** Appends the result with the players that were added. The parameters are as in ResultNoted. */
+    public void append(final int instance, final long queue, final long resultId, final boolean skipsHook)
     {
         int first = 0;
         do
         {
-            stream.append(encode(instance, queue, first, Math.min(count, first + PART_PLAYERS_MAX)));
+            result.wrapAndApplyHeader(feed.scratch(), 0, feed.header()).queue(queue).resultId(resultId)
+                .skipsHook(skipsHook ? BooleanType.TRUE : BooleanType.FALSE);
+            stream.append(encode(instance, first, Math.min(count, first + PART_PLAYERS_MAX)));
             first += PART_PLAYERS_MAX;
         }
         while (first < count);
@@ -74,10 +77,10 @@ public final class ResultEvents
         count = 0;
     }
 
-    private int encode(final int instance, final long queue, final int first, final int end)
+    private int encode(final int instance, final int first, final int end)
     {
-        final ResultNotedEncoder.PlayersEncoder players = result.wrapAndApplyHeader(feed.scratch(), 0, feed.header())
-            .instanceId(instances.id(instance)).matchId(instances.matchId(instance)).queue(queue).playersTotal(count)
+        final ResultNotedEncoder.PlayersEncoder players = result
+            .instanceId(instances.id(instance)).matchId(instances.matchId(instance)).playersTotal(count)
             .playersCount(end - first);
         for (int i = first; i < end; i++)
         {
