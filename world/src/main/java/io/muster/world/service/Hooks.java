@@ -2,6 +2,7 @@ package io.muster.world.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LoginNotedDecoder;
 import io.muster.codecs.RefusalCode;
@@ -64,18 +65,24 @@ public final class Hooks implements AccountHooks
 
     public CompletableFuture<Void> on(final FeedEntry entry, final LoginNotedDecoder login)
     {
-        return enqueue(Trigger.LOGGED_IN, login.accountId(), idOf(entry), null);
+        return enqueue(Trigger.LOGGED_IN, login.accountId(), idOf(entry), null, null);
     }
 
     public CompletableFuture<Void> on(final FeedEntry entry, final ResultNotedDecoder result)
     {
+        if (result.skipsHook() == BooleanType.TRUE)
+        {
+            return Futures.DONE;
+        }
+        final long resultId = Math.max(0, result.resultId());
         final ObjectNode end = Task.JSON.createObjectNode().put("instanceId", result.instanceId())
             .put("game", result.gameType()).put("queue", Keyword.text(result.queue()))
             .put("players", result.playersTotal());
         final Map<Long, Short> ranks = new TreeMap<>();
         result.players().forEach((it) -> ranks.putIfAbsent(it.accountId(), it.rank()));
         return Futures.all(ranks.entrySet(), (it) ->
-            enqueue(Trigger.MATCH_ENDED, it.getKey(), idOf(entry), end.deepCopy().put("rank", it.getValue())));
+            enqueue(Trigger.MATCH_ENDED, it.getKey(), idOf(entry), end.deepCopy().put("rank", it.getValue()),
+            new Task.Hold(0, resultId, 0)));
     }
 
     /** Masters that were restored use a number again, but at another time. */
@@ -90,18 +97,18 @@ public final class Hooks implements AccountHooks
     {
         return enqueue(Trigger.SEASON_CLOSED, entry.accountId(), seasonKey, Task.JSON.createObjectNode()
             .put("board", Keyword.text(board)).put("season", season).put("rank", entry.rank())
-            .put("value", entry.value()));
+            .put("value", entry.value()), null);
     }
 
     private CompletableFuture<Void> enqueue(
-        final Trigger hook, final long accountId, final long id, final JsonNode value)
+        final Trigger hook, final long accountId, final long id, final JsonNode value, final Task.Hold hold)
     {
         if (accountId <= 0 || !has(hook))
         {
             return accountId <= 0 || parts.catalog.isKnown() ? Futures.DONE :
                 CompletableFuture.failedFuture(new ReadRefusal(RefusalCode.STORE_AWAY));
         }
-        final Task task = Task.run(id, parts.nowMs(), hook, "", String.valueOf(value));
+        final Task task = Task.run(id, parts.nowMs(), hook, "", String.valueOf(value)).with(hold, 0);
         return parts.agent.enter(() -> parts.inboxes.add(accountId, task)).thenApply((ignored) -> null);
     }
 

@@ -75,7 +75,8 @@ record Task(
 
         /**
          * A call of the owner. The name is its trigger and its name with a space between them; the text its value. The
-         * account is the owner that has sent it, or 0.
+         * account is the owner that has sent it, or 0. For MATCH_ENDED, the call of the hold is the id of a rated
+         * result, or 0.
          */
         RUN,
 

@@ -100,6 +100,11 @@ final class WorkRound
         final boolean givesWay = isRepeat(work) && repeats++ > 0 && hasNews.getAsBoolean();
         Futures.require(givesWay || release != parts.catalog.release() ?
             RefusalCode.VERSION_CONFLICT : RefusalCode.NONE);
+        if (work.trigger() == Trigger.MATCH_ENDED)
+        {
+            return new MatchEnds(parts).isDue(owner, work.task()).thenCompose((isDue) -> isDue ? call(work) :
+                onAttempted(work, Reply.of(RefusalCode.DOCUMENT_IN_PLAY), keyOf(work)));
+        }
         if (work.trigger() != null && !isRemovedJob(work))
         {
             return call(work);
@@ -123,12 +128,11 @@ final class WorkRound
     }
 
     /** New sends that follow each other share a commit. All attempts of work have the same key. */
-    private CompletableFuture<?> call(final StoredTask first)
+    private CompletableFuture<Void> call(final StoredTask first)
     {
         final List<StoredTask> batch = Stream.concat(Stream.of(first), queue.stream()
             .takeWhile((it) -> isNewSend(first) && isNewSend(it)).limit(CallBatch.CALLS_MAX - 1)).toList();
-        final List<Request> requests = batch.stream().map((it) -> Request.of(owner, it, it.task().failure() != null ?
-            it.task().failure().key() : parts.keys.of(owner, it.task().id()))).toList();
+        final List<Request> requests = batch.stream().map((it) -> Request.of(owner, it, keyOf(it))).toList();
         return parts.calls.submit(requests).thenCompose((replies) ->
         {
             IntStream.range(1, replies.size()).forEach((i) -> queue.remove());
@@ -139,6 +143,11 @@ final class WorkRound
                 return onAttempted(batch.get(i), isOver ? Reply.OVER : it, requests.get(i).key());
             });
         });
+    }
+
+    private byte[] keyOf(final StoredTask work)
+    {
+        return work.task().failure() != null ? work.task().failure().key() : parts.keys.of(owner, work.task().id());
     }
 
     private boolean isNewSend(final StoredTask work)

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -308,8 +309,8 @@ class ServiceCallTest
                 .map((it) -> ran("", inBag(EffectKind.WANT, it, ""))).orElseGet(() -> ran("1",
                 inBag(EffectKind.READ, names.get(0), ""), inBag(EffectKind.READ, names.get(1), "")));
             node.runs.clear();
-            statesOf(new Request(call == 2 ? 2 : 1, Trigger.PLAYER, "buy", form.formatted(10 * call, 100 * call),
-                Request.CALLS, call, null, null, false, null));
+            statesOf(new Request(call == 2 ? 2 : 1, Trigger.PLAYER, "buy",
+                String.format(Locale.ROOT, form, 10 * call, 100 * call), Request.CALLS, call, null, null, false, null));
         }
 
         assertEquals(List.of("1", 1), List.of(reply.join().text(), node.runs.size()));
