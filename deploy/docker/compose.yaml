@@ -4,6 +4,8 @@ x-environment: &environment
   MUSTER_MEMBERS: 0=master-0:20000,1=master-1:20000,2=master-2:20000
   # Each container sees all processors, and polling threads of all nodes would compete for them.
   MUSTER_THREADS: compact
+  # The sample games pay coins to anybody.
+  MUSTER_SAMPLES: 'true'
 
 x-health: &health
   interval: 5s

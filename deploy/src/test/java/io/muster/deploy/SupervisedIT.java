@@ -59,6 +59,7 @@ class SupervisedIT
         {
             machine.awaitBoot();
             machine.run(documented("packages.md", "## systemd"));
+            machine.run("echo game.samples = true >> /etc/muster/game.conf; systemctl restart 'muster-game@*'");
             machine.await(BOTS + " --seconds 2");
 
             final String played = machine.run(BOTS + " --game lobby --seconds 30 & sleep 10;" +
@@ -102,6 +103,7 @@ class SupervisedIT
                 " echo MUSTER_PROJECT= > /etc/muster/server.env;" +
                 " openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -addext subjectAltName=DNS:localhost" +
                 " -keyout key.pem -out cert.pem; sed -i s/play.example.com/localhost/ /opt/muster/*T/conf/server.conf");
+            machine.run("echo game.samples = true >> /opt/muster/current/conf/server.conf");
             machine.run("echo game.enginePorts = 27000-27003 >> /opt/muster/current/conf/server.conf;" + ENGINE);
             final String[] installation = documented("server.md", "## systemd").split("(?=sudo)");
             machine.run(installation[0]);

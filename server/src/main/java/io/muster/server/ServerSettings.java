@@ -58,6 +58,7 @@ final class ServerSettings
     private static final int ADDRESS_CONNECTIONS_MAX = 1_000;
     private static final String MTU = "node.mtu";
     private static final String JARS = "game.jars";
+    private static final String SAMPLES = "game.samples";
 
     final ServerPlan plan;
     final StatusSettings status;
@@ -98,8 +99,10 @@ final class ServerSettings
         defaults.put("admin.port", String.valueOf(plan.ports().adminPort()));
         defaults.put("admin.backupDir", plan.data().resolve("backups").toString());
         // Once a start has deployed the project, its queues come and go only with versions.
-        options.project().queues().filter((queues) -> !Files.exists(deployments()))
-            .ifPresent((queues) -> defaults.put("match.queueDir", queues));
+        final boolean runsSamples = given.flag(SAMPLES, false, "run the sample games while there is no project");
+        defaults.put(SAMPLES, String.valueOf(runsSamples));
+        options.project().queues().or(() -> runsSamples ? Optional.empty() : Optional.of(""))
+            .ifPresent((queues) -> defaults.put("match.queueDir", Files.exists(deployments()) ? "" : queues));
         ownDefaults = ServerDirectory.ownDefaults(plan, BudgetSettings.diskMaxOf(given) > 0);
         defaults.putAll(ownDefaults);
         acme = AcmeSettings.of(given, plan.data(), plan.serverCount());

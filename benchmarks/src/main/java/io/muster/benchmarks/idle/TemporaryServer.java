@@ -53,7 +53,8 @@ public final class TemporaryServer implements AutoCloseable
             final List<String> command = Muster.inOwnJvm(JvmCommandLine.SERVER);
             final int classPath = command.indexOf("-cp") + 1;
             command.set(classPath, command.get(classPath) + addedClassPath);
-            command.addAll(List.of("serve", "--first-port", String.valueOf(ports.port(0))));
+            command.addAll(
+                List.of("serve", "--set", "game.samples=true", "--first-port", String.valueOf(ports.port(0))));
             settings.forEach((setting) -> command.addAll(List.of("--set", setting)));
             command.addAll(List.of("--data", folder.resolve("data").toString()));
             process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();

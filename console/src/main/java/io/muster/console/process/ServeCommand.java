@@ -34,7 +34,7 @@ import java.util.Map;
     footer = {
         "  ./muster serve --data /var/lib/muster my-game",
         "  ./muster serve --domain play.example.com my-game      public, with its own certificate",
-        "  ./muster serve --data trial --first-port 30000        with the sample games",
+        "  ./muster serve --data trial --set game.samples=true   with the sample games",
         "  ./muster serve --print-settings                       every setting with its range and purpose" })
 public final class ServeCommand implements MusterCommand
 {

@@ -89,7 +89,7 @@ final class FaultRun
 
     private DrillResult run(final FaultEnvironment environment)
     {
-        final ClusterPlan plan = ClusterPlan.temporary(environment);
+        final ClusterPlan plan = ClusterPlan.temporary(environment).with(ProcessKind.GAME, "game.samples", "true");
         if (fault.isCompared())
         {
             plan.capturing();

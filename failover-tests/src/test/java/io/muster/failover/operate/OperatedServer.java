@@ -46,7 +46,7 @@ final class OperatedServer implements AutoCloseable
 
     private static String serve(final String options)
     {
-        return "serve --set " + String.join(" --set ", Operator.PATIENT) + " " + options;
+        return "serve --set game.samples=true --set " + String.join(" --set ", Operator.PATIENT) + " " + options;
     }
 
     OperatedServer awaitReady()

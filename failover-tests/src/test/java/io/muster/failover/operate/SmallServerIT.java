@@ -38,7 +38,8 @@ class SmallServerIT
 
     private final PortBlock ports = PortBlock.claim();
     private final String serve =
-        "serve --first-port " + ports.port(0) + " --set " + String.join(" --set ", Operator.PATIENT);
+        "serve --first-port " + ports.port(0) + " --set game.samples=true --set " +
+        String.join(" --set ", Operator.PATIENT);
 
     @TempDir
     private Path folder;

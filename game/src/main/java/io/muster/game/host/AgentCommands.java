@@ -75,7 +75,7 @@ final class AgentCommands
         assets = new AssetDeclarations(types);
         collections = new CollectionDeclarations();
         leaderboards = new LeaderboardDeclarations(List.of());
-        samples = new SampleSwitch(types);
+        samples = new SampleSwitch(types, settings.runsSamples);
         selectDeclarations();
         registeredCapacity = settings.instancesMax;
         capacity = registeredCapacity;

@@ -9,8 +9,8 @@ import io.muster.game.crash.CrashQueue;
 import io.muster.game.crash.FatalFaults;
 import io.muster.game.engine.BuildCache;
 import io.muster.game.engine.EngineFile;
-import io.muster.game.engine.EngineServers;
 import io.muster.game.engine.EngineHosting;
+import io.muster.game.engine.EngineServers;
 import io.muster.game.guard.GameThread;
 import io.muster.game.instance.RestoreChecks;
 import io.muster.game.jar.JarVersion;
@@ -109,7 +109,7 @@ public final class GameNode implements Node
         node = new NodeSettings(settings, "game");
         link = new LinkSettings(settings, node);
         captureSettings = new CaptureSettings(settings);
-        game = new GameSettings(settings);
+        game = new GameSettings(settings, Preflight.isLoopback(node.host));
         engineSettings = EngineHosting.of(settings, node);
         ScratchDirectory.keepIn(game.spoolDir(node.nodeId).resolve("tmp"));
         gameTypes = GameTypeRegistry.withJars(game.types, game.jars);
@@ -235,12 +235,20 @@ public final class GameNode implements Node
             .metrics((text) -> text.metric("muster_game_events_lost_total", "events of games that were dropped")
                 .add(events.lostCount()))
             .start();
-        return "game " + node.nodeId + " play=" + playEndpoint + " types=" + gameTypes.names();
+        return "game " + node.nodeId + " play=" + playEndpoint + " types=" +
+            gameTypes.only((type) -> !isForbiddenSample(type)).names();
+    }
+
+    /** The master needs a game in each registration, so the node registers such a sample all the same. */
+    private boolean isForbiddenSample(final GameType type)
+    {
+        return !game.runsSamples && SampleSwitch.isSample(type);
     }
 
     private VersionLibrary openLibrary()
     {
         final VersionLibrary library = resources.add(new VersionLibrary(gameTypes.types()));
+        gameTypes.types().stream().filter(this::isForbiddenSample).forEach((type) -> library.withdraw(type.name()));
         JarVersion.preloadLibraries(gameTypes.types());
         if (captureSettings.dir != null)
         {

@@ -21,6 +21,7 @@ public final class GameSettings
 
     public final String types;
     public final String jars;
+    public final boolean runsSamples;
     public final String zone;
     public final String nodeRegion;
     /** The region for matches, which a node may have without a {@link #nodeRegion}. */
@@ -44,10 +45,19 @@ public final class GameSettings
 
     public GameSettings(final Settings settings)
     {
+        this(settings, true);
+    }
+
+    /** @param isOnLoopback true if no other machine can reach the node. */
+    GameSettings(final Settings settings, final boolean isOnLoopback)
+    {
         types = settings.commaSeparated(
             "game.types", "", "comma-separated names of the game types to run; empty: all on the class path");
         jars = settings.jars(
             "game.jars", "comma-separated jars with more game types; a rebuilt jar is reloaded");
+        runsSamples = settings.flag("game.samples", isOnLoopback || !types.isBlank(),
+            "run the sample games, which pay coins to anybody, until the cluster has a game of its own. By default " +
+            "only a node on loopback does, or one whose game.types names them, and a server does not");
         workers = settings.count("game.workers", 2, 1, 64, "threads that run instances");
         instancesMax = settings.count(
             "game.instancesMax", 10_000, 1, 1_000_000, "running instances; more are rejected");

@@ -15,20 +15,23 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The sample games of this node, which are off in a cluster with games of its own. The master keeps instances
- * away; this class declares the samples to the master, and withholds their collections and leaderboards.
+ * The sample games of this node, which are off without {@code game.samples}, and in a cluster with games of its own.
+ * There the master keeps instances away; this class declares the samples to the master, and withholds their
+ * collections and leaderboards.
  */
 final class SampleSwitch
 {
     private final List<GameType> own;
     private final List<GameType> samples;
+    private final boolean isAllowed;
 
     private boolean isSent;
     private boolean isAnswered;
     private volatile boolean hasOwnGames;
 
-    SampleSwitch(final List<GameType> types)
+    SampleSwitch(final List<GameType> types, final boolean isAllowed)
     {
+        this.isAllowed = isAllowed;
         own = types.stream().filter((type) -> !isSample(type)).toList();
         samples = types.stream().filter(SampleSwitch::isSample).toList();
         hasOwnGames = !own.isEmpty();
@@ -42,7 +45,7 @@ final class SampleSwitch
     /** True unless the type is a sample that is off. Thread-safe. */
     boolean runs(final GameType type)
     {
-        return !hasOwnGames || !isSample(type);
+        return isAllowed && !hasOwnGames || !isSample(type);
     }
 
     void on(final SamplesListedDecoder event)
@@ -60,7 +63,7 @@ final class SampleSwitch
     /** True if the samples are on for certain. That needs the master's reply. */
     boolean mayDeclare()
     {
-        return isAnswered && !hasOwnGames;
+        return isAllowed && isAnswered && !hasOwnGames;
     }
 
     /** Returns the collections or leaderboards to declare. Those of samples could open own documents to players. */

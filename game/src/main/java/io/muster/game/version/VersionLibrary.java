@@ -26,6 +26,7 @@ public final class VersionLibrary implements AutoCloseable
     private final Map<String, LoadedVersion> own = new LinkedHashMap<>();
 
     private final Set<Long> listed = new HashSet<>();
+    private final Set<String> withdrawn = new HashSet<>();
     private volatile Consumer<LoadedVersion> onFirstUse = (version) -> {};
     private volatile int changes;
 
@@ -114,6 +115,12 @@ public final class VersionLibrary implements AutoCloseable
         return own.values().stream().distinct().sorted(Comparator.comparing((it) -> it.name == Keyword.NONE)).toList();
     }
 
+    /** Lets an own game start no new instance. Its saved games and standbys still run. */
+    public synchronized void withdraw(final String game)
+    {
+        withdrawn.add(game);
+    }
+
     synchronized boolean isOwn(final LoadedVersion version)
     {
         return own.containsValue(version);
@@ -134,7 +141,7 @@ public final class VersionLibrary implements AutoCloseable
     /** Returns the version for a new instance, or null. @param name 0 for the node's own version of the game. */
     public synchronized LoadedVersion forNew(final String game, final long name)
     {
-        return name == Keyword.NONE ? own.get(game) : loaded.get(name);
+        return name != Keyword.NONE ? loaded.get(name) : withdrawn.contains(game) ? null : own.get(game);
     }
 
     /** Returns the version with a checksum; otherwise the node's own version of the game, or null. */

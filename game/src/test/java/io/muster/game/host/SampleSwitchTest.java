@@ -34,7 +34,7 @@ class SampleSwitchTest
     @Test
     void shouldDeclareNothingOfASampleBesideOwnGames()
     {
-        final SampleSwitch samples = new SampleSwitch(List.of(own, sample));
+        final SampleSwitch samples = new SampleSwitch(List.of(own, sample), true);
 
         assertEquals(List.of(NOTES), declared(samples));
         assertTrue(samples.runs(own));
@@ -44,7 +44,7 @@ class SampleSwitchTest
     @Test
     void shouldFollowTheMasterOnANodeWithoutOwnGames()
     {
-        final SampleSwitch samples = new SampleSwitch(List.of(sample));
+        final SampleSwitch samples = new SampleSwitch(List.of(sample), true);
         assertEquals(List.of(), declared(samples));
 
         samples.on(listed(BooleanType.FALSE));

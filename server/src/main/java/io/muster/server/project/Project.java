@@ -30,7 +30,7 @@ public final class Project
     /** The name of a settings file, in a project and in a data directory. */
     public static final String SETTINGS = "muster.conf";
 
-    /** No project: the server has the sample games and their queues. */
+    /** No project: the server waits for a deployment, or has the sample games and their queues. */
     public static final Project SAMPLES = new Project(null, List.of(), false, null);
 
     private static final String PAGE = ProjectFiles.PAGE;

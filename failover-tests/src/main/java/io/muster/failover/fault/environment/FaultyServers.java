@@ -112,6 +112,7 @@ final class FaultyServers
         }
         final List<String> command = new ArrayList<>(Muster.inOwnJvm(flags));
         command.addAll(List.of("serve", "--stop-with-parent", "--data", data(id).toString()));
+        command.addAll(List.of("--set", "game.samples=true"));
         command.addAll(ports.size() == 1 ? List.of("--first-port", String.valueOf(ports.get(0).port(0))) :
             List.of("--set", "master.members=" + members, "--set", "master.memberId=" + id));
         Stream.of(ProcessKind.values()).flatMap((kind) -> plan.settings(kind).entrySet().stream())
