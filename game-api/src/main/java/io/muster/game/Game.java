@@ -69,8 +69,8 @@ public interface Game
     }
 
     /**
-     * Handles the departure of a player, whose seat is free again. Not called for a player that the game {@link
-     * Stage#releaseSeat released}.
+     * Handles the departure of a player, whose seat is free again. It is also called for a player that the game has
+     * {@link Stage#releaseSeat released}, but not for the players that still have their seats at the end.
      */
     default void leave(final int seat, final Player player, final LeaveReason reason)
     {

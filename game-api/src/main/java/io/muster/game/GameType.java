@@ -199,6 +199,9 @@ public interface GameType
      * True if players may create instances, with parameters and seats of their choice. Otherwise only queues, areas,
      * games and services create instances, so the game can trust {@link Stage#parameters}; a player is refused with
      * CREATE_FORBIDDEN.
+     * <p>
+     * A game that does not override this method gets limits. Players cannot create it if a service or a game does. If
+     * a queue or an area does, their rooms have no parameters, and the rooms of a queue's game run no MATCH_ENDED.
      */
     default boolean playersMayCreate()
     {

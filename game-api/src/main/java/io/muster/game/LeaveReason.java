@@ -7,5 +7,8 @@ public enum LeaveReason
     LEFT,
 
     /** The player was disconnected for the whole grace time, or did not acknowledge its outputs in time. */
-    USER_GONE
+    USER_GONE,
+
+    /** The game has called {@link Stage#releaseSeat}. */
+    RELEASED
 }

@@ -76,6 +76,7 @@ public final class Rehearsal
     private final List<Output> spectatorOutputs = new ArrayList<>();
     private final String[] releaseTexts;
     private String declineText = "";
+    private boolean isFounded;
     private List<Integer> result = List.of();
     private Map<Long, Integer> resultByUser = Map.of();
 
@@ -169,8 +170,15 @@ public final class Rehearsal
     public boolean join(final int seat, final Player player)
     {
         check(!isOver() && !runner.isEnding() && !isTaken(seat), "the game is over, or the seat is taken");
-        return admit(seat, player.hasAccount() && (!room().isLocked() || player.arrival() == Arrival.RETURNED) ?
-            load(player) : player);
+        declineText = "";
+        return (!isLocked() || player.arrival() == Arrival.RETURNED) &&
+            admit(seat, player.hasAccount() ? load(player) : player);
+    }
+
+    /** A lock lets the first player or group in, and all players of a match before the first tick. */
+    private boolean isLocked()
+    {
+        return room().isLocked() && isFounded && (setup.origin().matchId() == 0 || currentTick() > 0);
     }
 
     /** Requests a spectator's number for a visitor, who watches if the game agrees. Returns the game's decision. */
@@ -201,6 +209,7 @@ public final class Rehearsal
             {
                 states[place] = broadcastStates.clone();
             }
+            isFounded |= !runner.isSpectator(place);
             runner.join(place, player);
         }
         applyEffects();
@@ -508,6 +517,7 @@ public final class Rehearsal
         final Rehearsal other = new Rehearsal(
             setup.type(), setup.seed(), setup.seatsMax(), setup.parameters(), store.copy(), setup.origin());
         other.result = result;
+        other.isFounded = isFounded;
         other.resultByUser = resultByUser;
         other.fences.putAll(fences);
         fences.keySet().forEach((id) -> other.store.watch(id, other));
@@ -639,7 +649,7 @@ public final class Rehearsal
         final int[] seats = IntStream.range(0, seatsMax()).filter((it) -> !isTaken(it)).limit(group.size()).toArray();
         check(!isOver() && !runner.isEnding() && seats.length == group.size(), "the game is over, or lacks seats");
         declineText = "";
-        if (room().isLocked() || setup.type().requiresAccount() && !group.stream().allMatch(Player::hasAccount))
+        if (isLocked() || setup.type().requiresAccount() && !group.stream().allMatch(Player::hasAccount))
         {
             return false;
         }
@@ -649,6 +659,7 @@ public final class Rehearsal
         for (int i = 0; isGranted && i < seats.length; i++)
         {
             releaseTexts[seats[i]] = null;
+            isFounded = true;
             runner.join(seats[i], members.get(i));
         }
         applyEffects();

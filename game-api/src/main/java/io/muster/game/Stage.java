@@ -239,7 +239,8 @@ public interface Stage
 
     /**
      * Removes a player from its seat as soon as the calling method returns. The player receives what was sent to it
-     * before this call, unless it stays disconnected for some seconds. Does nothing when the seat is free.
+     * before this call, unless it stays disconnected for some seconds. The game then gets {@link Game#leave} with
+     * {@link LeaveReason#RELEASED}. Does nothing when the seat is free.
      *
      * @throws IllegalArgumentException when there is no such seat.
      */
@@ -447,6 +448,16 @@ public interface Stage
 
     /** Sets an action that gets each place, as in {@link #beforeRelease}, before the game learns of its new user. */
     default void beforeJoin(final IntConsumer action)
+    {
+    }
+
+    /** Likewise, for the time after the game's {@code join}. */
+    default void afterJoin(final IntConsumer action)
+    {
+    }
+
+    /** Likewise, for the time before a user loses its place, for whatever reason. */
+    default void beforeLeave(final IntConsumer action)
     {
     }
 

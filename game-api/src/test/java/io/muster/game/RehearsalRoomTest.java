@@ -27,15 +27,16 @@ class RehearsalRoomTest
     private String refusal;
 
     @Test
-    void shouldRefusePlayersButNotSpectatorsWhileLocked()
+    void shouldRefusePlayersButNeitherTheFounderNorSpectatorsWhileLocked()
     {
         stage.room().lock(true);
+        assertTrue(rehearsal.join(1, "founder"));
         assertFalse(rehearsal.join(0, "ann"));
         assertTrue(rehearsal.spectate(0, "cid"));
         stage.room().lock(false);
         assertTrue(rehearsal.join(0, "bob"));
 
-        assertEquals(List.of("spectatorJoined 0 cid", "joinAttempt bob {}"), calls);
+        assertEquals(List.of("joinAttempt founder {}", "spectatorJoined 0 cid", "joinAttempt bob {}"), calls);
     }
 
     @Test
@@ -73,6 +74,7 @@ class RehearsalRoomTest
     @Test
     void shouldKeepTheReasonOfARefusalForThatRequestOnly()
     {
+        rehearsal.join(1, "founder");
         refusal = "Members only";
         assertFalse(rehearsal.join(0, "ann"));
         assertEquals("Members only", rehearsal.declineText());
@@ -104,14 +106,16 @@ class RehearsalRoomTest
     }
 
     @Test
-    void shouldCallSpectatorLeftOnlyForASpectatorThatWasNotReleased()
+    void shouldCallSpectatorLeftAlsoForASpectatorThatWasReleased()
     {
         rehearsal.spectate(0, "cid");
         rehearsal.spectate(1, "dan");
         stage.releaseSpectator(0, "No coaching");
         rehearsal.stopSpectating(1);
 
-        assertEquals(List.of("spectatorJoined 0 cid", "spectatorJoined 1 dan", "spectatorLeft 1 dan"), calls);
+        assertEquals(
+            List.of("spectatorJoined 0 cid", "spectatorJoined 1 dan", "spectatorLeft 1 dan", "spectatorLeft 0 cid"),
+            calls);
         assertFalse(rehearsal.isSpectating(0));
         assertEquals("No coaching", rehearsal.spectatorReleaseText(0));
         assertNull(rehearsal.spectatorReleaseText(1));

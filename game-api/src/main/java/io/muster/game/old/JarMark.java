@@ -4,6 +4,7 @@ import io.muster.game.GameType;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -18,7 +19,9 @@ public final class JarMark
 {
     /** Processes of 0.5 read this name, and the first word of the file. */
     public static final String FILE = "META-INF/muster/edition";
-    public static final String TEXT = "1";
+
+    /** The compiler of 0.5 wrote only the first word. */
+    public static final String TEXT = "1 leave";
 
     /** The cause and the step for a jar of an old compiler. */
     public static final String UPGRADE_STEP = "an earlier release has compiled the jar without the checks that " +
@@ -32,6 +35,12 @@ public final class JarMark
     {
         /** True if the jar lacks the mark. */
         boolean isOld();
+
+        /** True if the game may rely on getting no {@code leave} for a player that it has released. */
+        default boolean releasesSilently()
+        {
+            return isOld();
+        }
 
         /** True if the compiler has listed a top-level class in the jar, as it does since 0.5. */
         boolean lists(String className);
@@ -56,6 +65,12 @@ public final class JarMark
     public static boolean isOld(final ClassLoader loader)
     {
         return loader instanceof Loader jar && jar.isOld();
+    }
+
+    /** Returns {@link Loader#releasesSilently} for a jar. */
+    public static boolean releasesSilently(final ZipFile jar) throws IOException
+    {
+        return !List.of(new String(bytesOf(jar, FILE), UTF_8).split("\\s+")).contains("leave");
     }
 
     /** True if a jar lacks the mark only because no compiler of Muster has seen it, as with {@code -proc:none}. */

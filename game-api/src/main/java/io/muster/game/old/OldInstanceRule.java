@@ -19,7 +19,16 @@ public enum OldInstanceRule
     SAMPLES_IN_FORMAT_1(8),
 
     /** In an old jar, {@code end} waits for no single transfer: the game expects no call before {@code terminate}. */
-    END_BEFORE_TRANSFER(8);
+    END_BEFORE_TRANSFER(8),
+
+    /** The actions of a join take effect at once, and a lock refuses the founders of a room too. */
+    PARTIAL_STARTS(8),
+
+    /** The game gets no {@code leave} for a player that it has released. */
+    SILENT_RELEASES(8),
+
+    /** A player sees the secrets of the previous player of its seat. */
+    INHERITED_SECRETS(8);
 
     private final int firstWithout;
 

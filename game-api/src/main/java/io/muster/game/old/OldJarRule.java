@@ -30,6 +30,16 @@ public enum OldJarRule
     /** A step that sleeps or waits uses no processor time of its budget. */
     FREE_WAITS,
 
+    /** As {@link OldInstanceRule#SILENT_RELEASES}. It also holds for the jars of 0.5, which have the mark. */
+    SILENT_RELEASES
+    {
+        @Override
+        public boolean holdsIn(final ClassLoader loader)
+        {
+            return loader instanceof JarMark.Loader jar && jar.releasesSilently();
+        }
+    },
+
     /** Unknown fields are kept by a {@link PositionalMerge}, and an absent value reads as its default. */
     DOCUMENTS_OF_0_4
     {

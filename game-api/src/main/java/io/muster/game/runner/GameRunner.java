@@ -12,6 +12,8 @@ import io.muster.game.Player;
 import io.muster.game.Stage;
 import io.muster.game.WriteOutcome;
 import io.muster.game.old.InstanceRules;
+import io.muster.game.old.OldInstanceRule;
+import io.muster.game.old.OldJarRule;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -101,8 +103,8 @@ public final class GameRunner
     }
 
     /**
-     * Returns the game's decision if a player may take a free place. A locked room declines a seat without asking the
-     * game. So does a document that cannot be read. Otherwise a player that returns from a transfer is never declined.
+     * Returns the game's decision if a player may take a free place. The host has checked the lock. A document that
+     * cannot be read declines the player. Otherwise a player that returns from a transfer is never declined.
      */
     public boolean joinAttempt(final int seat, final Player player)
     {
@@ -124,13 +126,20 @@ public final class GameRunner
         }
 
         final boolean isBack = player.arrival() == Arrival.RETURNED;
+        final boolean isLocked = stage.room.isLocked() && OldInstanceRule.PARTIAL_STARTS.holdsFor(stage);
         return isSpectator(seat) ? game.spectateAttempt(seat - setup.seatsMax(), player) :
-            (isBack || !stage.room.isLocked()) && (game.joinAttempt(seat, player) || isBack);
+            (isBack || !isLocked) && (game.joinAttempt(seat, player) || isBack);
     }
 
     private static String unreadableText(final Document document)
     {
         return "DOCUMENT_UNREADABLE " + document.collection() + "/" + document.name();
+    }
+
+    /** True while the game is in {@link #joinAttempt}. */
+    public boolean isDeciding()
+    {
+        return stage.isDeciding;
     }
 
     /** Returns the reason that the game gave in the last {@link #joinAttempt}; empty for none. */
@@ -152,12 +161,14 @@ public final class GameRunner
         call((it) -> it.stage.beforeJoin.accept(seat));
         call(isSpectator(seat) ? (it) -> it.game.spectatorJoined(seat - setup.seatsMax(), player) :
             (it) -> it.game.join(seat, player));
+        call((it) -> it.stage.afterJoin.accept(seat));
     }
 
     /** Removes a player or a spectator that has left. */
     public void leave(final int seat, final LeaveReason reason)
     {
         final Player player = stage.occupant(seat);
+        call((it) -> it.stage.beforeLeave.accept(seat));
         stage.setSeat(seat, null, false);
         call(isSpectator(seat) ? (it) -> it.game.spectatorLeft(seat - setup.seatsMax(), player) :
             (it) -> it.game.leave(seat, player, reason));
@@ -592,15 +603,23 @@ public final class GameRunner
         {
             final boolean isRemoved = stage.isEvicted(seat);
             listener.onSeatVacated(seat);
-            if (isRemoved)
+            if (isRemoved || leavesAfterRelease())
             {
-                leave(seat, LeaveReason.USER_GONE);
+                leave(seat, isRemoved ? LeaveReason.USER_GONE : LeaveReason.RELEASED);
             }
             else
             {
+                final int released = seat;
+                call((it) -> it.stage.beforeLeave.accept(released));
                 stage.setSeat(seat, null, false);
             }
         }
+    }
+
+    /** True if the game gets {@code leave} for the players that it releases too. */
+    public boolean leavesAfterRelease()
+    {
+        return !OldInstanceRule.SILENT_RELEASES.holdsFor(stage) && !OldJarRule.SILENT_RELEASES.holdsIn(loader);
     }
 
     /**

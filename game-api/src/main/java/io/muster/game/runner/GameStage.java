@@ -52,6 +52,8 @@ final class GameStage implements Stage, InstanceRules
     long tickZeroMs;
     IntConsumer beforeRelease;
     IntConsumer beforeJoin = (place) -> {};
+    IntConsumer afterJoin = (place) -> {};
+    IntConsumer beforeLeave = (place) -> {};
     /** True while the game decides on a player or a spectator. */
     boolean isDeciding;
     String declineText = "";
@@ -496,6 +498,18 @@ final class GameStage implements Stage, InstanceRules
     public void beforeJoin(final IntConsumer action)
     {
         beforeJoin = action;
+    }
+
+    @Override
+    public void afterJoin(final IntConsumer action)
+    {
+        afterJoin = action;
+    }
+
+    @Override
+    public void beforeLeave(final IntConsumer action)
+    {
+        beforeLeave = action;
     }
 
     private void release(final int place, final String text)

@@ -7,9 +7,14 @@ import io.muster.game.typed.wire.RunReader;
 import io.muster.game.typed.wire.RunWriter;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * Sends the changes of the state, and the events.
@@ -104,6 +109,38 @@ final class Publisher
         }
     }
 
+    /** Follows the secrets of the seats from now on, if there are any. @param capture returns the present state. */
+    void guardSecrets(final Supplier<int[]> capture)
+    {
+        if (!sightlines.hasSecretsOfSeats())
+        {
+            return;
+        }
+        final LeftSecrets secrets = viewers.secrets;
+        final IntFunction<List<Integer>> owned =
+            (seat) -> sightlines.secretsOf(seat, capture.get(), new IntArrayList());
+        stage.beforeJoin((place) ->
+        {
+            onJoin(place);
+            ofSeats((seat) -> secrets.beforeJoin(owned.apply(seat))).accept(place);
+        });
+        stage.afterJoin(
+            ofSeats((seat) -> secrets.afterJoin(seat, stage.player(seat), viewers.teamOf(seat), owned.apply(seat))));
+        stage.beforeLeave(
+            ofSeats((seat) -> secrets.beforeLeave(seat, stage.player(seat), viewers.teamOf(seat), owned.apply(seat))));
+    }
+
+    private IntConsumer ofSeats(final IntConsumer action)
+    {
+        return (place) ->
+        {
+            if (place < players.length && stage.player(place) != null)
+            {
+                action.accept(place);
+            }
+        };
+    }
+
     /** A lower tick is from a client that has restarted. */
     void onAck(final int seat, final int tick)
     {
@@ -128,6 +165,7 @@ final class Publisher
         final int watchedTick = spectators.base();
         publishedTick = tick;
         viewers.noticeAll();
+        viewers.secrets.forgetChanged(sightlines, state);
         views.advance(tick, state);
         views.update(Views.SPECTATOR, watchedTick);
         for (int seat = 0; seat < players.length; seat++)

@@ -31,7 +31,7 @@ public @interface Rules
 
     boolean requiresAccount() default false;
 
-    /** False if only queues, areas, games and services create instances. */
+    /** Without this element Muster decides: see {@link io.muster.game.GameType#playersMayCreate}. */
     boolean playersMayCreate() default true;
 
     /** The time for which a disconnected player keeps its seat, up to an hour; 0 for {@code master.grace}. */

@@ -1,6 +1,8 @@
 package io.muster.game.typed;
 
 import io.muster.game.typed.wire.Shape;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.IntArrayList;
 
 import java.util.Arrays;
 import java.util.Objects;
@@ -43,6 +45,17 @@ final class Sightlines
      */
     private record Rule(Shape shape, String role, int offset, int owner, Grid.Layout layout, Rule[] inner)
     {
+        boolean isSecret()
+        {
+            return role.equals("owner") || role.equals("team");
+        }
+
+        /** True if this part or one inside it is the secret of a seat. */
+        boolean hasSecrets()
+        {
+            return isSecret() || Stream.of(inner).anyMatch(Rule::hasSecrets);
+        }
+
         static Rule of(final Shape shape, final String role, final int offset, final Predicate<String> isWanted)
         {
             final boolean isSecret = role.equals("nobody");
@@ -77,6 +90,56 @@ final class Sightlines
     boolean dependsOnSeat()
     {
         return bySeat != null;
+    }
+
+    /** True if a field is for its owner or for its team. */
+    boolean hasSecretsOfSeats()
+    {
+        return bySeat != null && bySeat.hasSecrets();
+    }
+
+    /** Fills a list with the hashes of the secrets that a seat owns, but for empty ones. Returns the list. */
+    IntArrayList secretsOf(final int owner, final int[] all, final IntArrayList hashes)
+    {
+        hashes.clear();
+        addSecrets(bySeat, 0, NO_OWNER, owner, all, hashes);
+        return hashes;
+    }
+
+    private static void addSecrets(
+        final Rule rule, final int at, final int outerOwner, final int wanted, final int[] all, final IntArrayList to)
+    {
+        final Shape shape = rule.shape;
+        if (rule.isSecret())
+        {
+            if (outerOwner == wanted && hashOf(rule, at, all) != 0)
+            {
+                to.addInt(hashOf(rule, at, all));
+            }
+            return;
+        }
+        final int owner = rule.owner < 0 ? outerOwner : all[at + rule.owner];
+        for (final Rule inner : rule.inner)
+        {
+            for (int i = 0; i < (shape.element() == null ? 1 : shape.max()); i++)
+            {
+                addSecrets(
+                    inner, shape.element() == null ? at + inner.offset : shape.slotOf(at, i), owner, wanted, all, to);
+            }
+        }
+    }
+
+    /** Returns 0 for an empty value, which tells nothing. */
+    private static int hashOf(final Rule secret, final int at, final int[] all)
+    {
+        int hash = secret.offset;
+        int bits = 0;
+        for (int slot = at + (secret.shape.is(Shape.HIDDEN) ? 1 : 0); slot < at + secret.shape.slots(); slot++)
+        {
+            hash = Hashing.hash(hash + 1) ^ all[slot];
+            bits |= all[slot];
+        }
+        return bits == 0 ? 0 : Hashing.hash(hash) << 2 | 2 | (secret.role.equals("team") ? LeftSecrets.OF_TEAM : 0);
     }
 
     /** Passes each part that nobody sees. */
@@ -175,7 +238,8 @@ final class Sightlines
     private void hide(final Rule rule, final int at, final int outerOwner)
     {
         final Shape shape = rule.shape;
-        if (!maySee(rule.role, outerOwner))
+        if (!maySee(rule.role, outerOwner) || viewers.secrets.hasWithheld(outerOwner) && rule.isSecret() &&
+            viewers.secrets.isWithheld(outerOwner, hashOf(rule, at, state)))
         {
             hiding.hide(at, at + shape.slots());
         }

@@ -42,6 +42,7 @@ public abstract class TypedGame<S> implements Game
     /** The bits of the byte that says what a snapshot has beyond the snapshot of 25af58f2, if anything. */
     private static final int VIEWERS = 1;
     private static final int OBJECTS = 2;
+    private static final int SECRETS = 4;
 
     /** The state of the game. */
     protected S state;
@@ -198,6 +199,10 @@ public abstract class TypedGame<S> implements Game
             stage.beforeRelease((place) -> publisher.sendLast(place, Math.toIntExact(stage.tick() + 1), capture()));
         }
 
+        if (!OldInstanceRule.INHERITED_SECRETS.holdsFor(stage))
+        {
+            publisher.guardSecrets(this::capture);
+        }
         start();
         comparators = Stream.concat(Stream.of(Comparator.reverseOrder(), String.CASE_INSENSITIVE_ORDER),
             Stream.of(ObjectFields.of(stateType).fields())
@@ -281,7 +286,8 @@ public abstract class TypedGame<S> implements Game
         writer.wrap(buffer, offset).putVarint(type.shape().text().hashCode()).putEnded(capture()).putEnded(seenTicks);
         history.write(writer);
         publisher.write(writer, slots);
-        final int more = (publisher.viewers.hasOthers() ? VIEWERS : 0) | (needsObjects() ? OBJECTS : 0);
+        final int more = (publisher.viewers.hasOthers() ? VIEWERS : 0) | (needsObjects() ? OBJECTS : 0) |
+            (viewers.secrets.isEmpty() ? 0 : SECRETS);
         if (more != 0)
         {
             writer.putByte(more);
@@ -292,6 +298,10 @@ public abstract class TypedGame<S> implements Game
             publisher.viewers.writeOthers(writer);
         }
 
+        if ((more & SECRETS) != 0)
+        {
+            viewers.secrets.write(writer);
+        }
         if ((more & OBJECTS) != 0)
         {
             objects = objects == null ? new ObjectWriter(writer, this) : objects;
@@ -355,6 +365,7 @@ public abstract class TypedGame<S> implements Game
             publisher.viewers.readOthers(reader);
         }
 
+        viewers.secrets.read((more & SECRETS) == 0 ? null : reader);
         if ((more & OBJECTS) != 0)
         {
             new ObjectReader(reader, this).readInto(state);

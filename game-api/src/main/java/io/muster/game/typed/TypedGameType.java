@@ -79,6 +79,12 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
         return StateComparison.of((TypedGame<?>)original, (TypedGame<?>)copy);
     }
 
+    /** For the host: true if {@link Rules} gives {@code playersMayCreate}. The compiler of 0.5 did not note that. */
+    public boolean declaresCreators()
+    {
+        return false;
+    }
+
     /** Returns {@link Rules#spectatorsSee}. */
     protected Rules.Spectators spectatorsSee()
     {

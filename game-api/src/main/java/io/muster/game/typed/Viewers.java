@@ -21,6 +21,8 @@ public final class Viewers
     private static final int TEAM = 2;
     private static final int VALUES = 3;
 
+    final LeftSecrets secrets;
+
     private final Stage stage;
     private final boolean forgetsPlayers;
 
@@ -38,6 +40,7 @@ public final class Viewers
     {
         this.stage = stage;
         this.forgetsPlayers = forgetsPlayers;
+        secrets = new LeftSecrets(stage.seatsMax());
         players = new Player[stage.seatsMax()];
         points = new int[2 * players.length];
         spectatorsAt = (1 + VALUES) * players.length;
@@ -72,6 +75,18 @@ public final class Viewers
 
         notice(seat);
         return others[seat] > 0 ? others[seat] - 1 : players[seat] == null ? 0 : players[seat].team();
+    }
+
+    /**
+     * Shows the player of a seat the secrets that earlier players have left there, as a substitute needs. Otherwise
+     * each such field is hidden until the game changes it. Call this in {@code join}, or later.
+     *
+     * @throws IllegalArgumentException when there is no such seat.
+     */
+    public void inheritSecrets(final int seat)
+    {
+        notice(seat);
+        secrets.inherit(seat);
     }
 
     /** Sets the point of view of all spectators, for {@link Rules.Spectators#NEAR}. It is 0, 0 at first. */

@@ -1,13 +1,13 @@
 package io.muster.game.runner;
 
-import io.muster.game.Game;
-import io.muster.game.GameType;
-import io.muster.game.LoadingGame;
-import io.muster.game.GameParameters;
-import io.muster.game.Player;
-import io.muster.game.LeaveReason;
-import io.muster.game.Stage;
 import io.muster.game.AttributeSchema;
+import io.muster.game.Game;
+import io.muster.game.GameParameters;
+import io.muster.game.GameType;
+import io.muster.game.LeaveReason;
+import io.muster.game.LoadingGame;
+import io.muster.game.Player;
+import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class GameRunnerTest
         };
         tick(1);
 
-        assertEquals(List.of("released 0", "still ann", "vacated 0"), calls);
+        assertEquals(List.of("released 0", "still ann", "vacated 0", "leave 0 ann RELEASED"), calls);
         assertEquals(null, runner.stage().player(0));
         assertFalse(runner.input(0, new UnsafeBuffer(new byte[1]), 0, 1));
     }

@@ -30,7 +30,7 @@ public record EngineFile(
     int graceSeconds,
     long memoryMax,
     List<String> collections,
-    boolean playersMayCreate,
+    Boolean playersMayCreate,
     boolean requiresAccount)
 {
     public static final String FOLDER = "engine-servers";
@@ -95,7 +95,7 @@ public record EngineFile(
             number(json, "startSeconds", file.startSeconds, 60, 1, START_SECONDS_MAX),
             number(json, "healthSeconds", file.healthSeconds, 30, 0, GameType.GRACE_SECONDS_MAX),
             number(json, "graceSeconds", file.graceSeconds, 120, 1, GameType.GRACE_SECONDS_MAX),
-            memoryMax, collections.stream().distinct().toList(), !Boolean.FALSE.equals(file.playersMayCreate),
+            memoryMax, collections.stream().distinct().toList(), file.playersMayCreate,
             Boolean.TRUE.equals(file.requiresAccount));
     }
 

@@ -143,7 +143,13 @@ public final class EngineType implements GameType
     @Override
     public boolean playersMayCreate()
     {
-        return file.playersMayCreate();
+        return !Boolean.FALSE.equals(file.playersMayCreate());
+    }
+
+    /** True if the file has the key {@code playersMayCreate}. */
+    public boolean declaresCreators()
+    {
+        return file.playersMayCreate() != null;
     }
 
     @Override

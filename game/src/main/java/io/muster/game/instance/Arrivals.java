@@ -18,6 +18,9 @@ import java.util.Map;
  * The primary gathers the offers of a group, and holds back the store's replies for them, until the last account has
  * loaded. Then it makes the steps of single joins, one after the other, and the last of them asks the game. So a
  * standby needs nothing of the gathering, and a change in the store since a load follows the join.
+ * <p>
+ * The writes, scores, results and transfers of a join wait until the game has seated all members. If it declines one or
+ * fails, they are dropped, so nobody has paid for a game that has not begun.
  */
 final class Arrivals
 {
@@ -27,7 +30,16 @@ final class Arrivals
     private final List<SeatOffer> joining = new ArrayList<>();
     /** The members that are joining, while the master has no reply for them. It is empty between two steps. */
     private final List<SeatOffer> unconfirmed = new ArrayList<>();
+
+    /** The actions of the present attempts and joins. It is empty between two steps. */
+    private final List<HeldAction> held = new ArrayList<>();
     private final Instance instance;
+
+    private boolean isSeating;
+
+    private record HeldAction(Runnable apply, Runnable drop)
+    {
+    }
 
     private static final class Gathering
     {
@@ -123,6 +135,7 @@ final class Arrivals
             seat(joining, nowNs);
             joining.clear();
         }
+        settle(false);
         releaseUnseated();
     }
 
@@ -137,6 +150,7 @@ final class Arrivals
     void seat(final List<SeatOffer> members, final long nowNs)
     {
         unconfirmed.addAll(members);
+        isSeating = true;
         for (final SeatOffer member : members)
         {
             instance.seat(member.seat(), member, nowNs);
@@ -147,10 +161,53 @@ final class Arrivals
             }
         }
         confirm();
+        settle(true);
     }
 
-    /** Accepts the members that are joining. The master would refuse what a game asks for an unseated player. */
-    void confirm()
+    /** Seats a single player that has no game to return to. The master learns of it first. */
+    void seatAlone(final int place, final SeatOffer offer, final long nowNs)
+    {
+        instance.accept(offer);
+        isSeating = true;
+        instance.seat(place, offer, nowNs);
+        settle(true);
+    }
+
+    /** True while the game decides on players, or seats them. */
+    boolean isBusy()
+    {
+        return isSeating || instance.runner.isDeciding();
+    }
+
+    /** Takes an action of the game if it must wait for {@link #settle}. Returns true if so. */
+    boolean holds(final Runnable apply, final Runnable drop)
+    {
+        return isBusy() && !OldInstanceRule.PARTIAL_STARTS.holdsFor(instance.runner.stage()) &&
+            held.add(new HeldAction(apply, drop));
+    }
+
+    /** Sends a command to the master, which would refuse what a game asks for an unseated player. */
+    void afterSeats(final Runnable command)
+    {
+        if (!holds(command, () -> {}))
+        {
+            confirm();
+            command.run();
+        }
+    }
+
+    /** Applies or drops the held actions. Those of a game that has failed are always dropped. */
+    void settle(final boolean isKept)
+    {
+        isSeating = false;
+        for (int i = 0; i < held.size(); i++)
+        {
+            (isKept && instance.runner.failure() == null ? held.get(i).apply : held.get(i).drop).run();
+        }
+        held.clear();
+    }
+
+    private void confirm()
     {
         if (!unconfirmed.isEmpty())
         {

@@ -17,6 +17,7 @@ import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.GameWrite;
 import io.muster.game.runner.GroupCalls;
 import io.muster.game.store.InstanceAccounts;
+import io.muster.game.version.Creators;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -194,11 +195,23 @@ final class GameActions implements GameListener
         {
             hash.add(write);
         }
+        if (!arrivals.holds(() -> store(write), () -> refuse(write)))
+        {
+            store(write);
+        }
+    }
+
+    private void store(final GameWrite write)
+    {
         if (accounts == null || !accounts.write(write))
         {
-            runner.queueOutcome(
-                WriteOutcome.refused(write.number(), write.accountId(), WriteOutcome.Cause.OWNER_FOREIGN));
+            refuse(write);
         }
+    }
+
+    private void refuse(final GameWrite write)
+    {
+        runner.queueOutcome(WriteOutcome.refused(write.number(), write.accountId(), WriteOutcome.Cause.OWNER_FOREIGN));
     }
 
     @Override
@@ -216,8 +229,15 @@ final class GameActions implements GameListener
         {
             hash.add(keyword).add(accountId).add(value).add(subValue);
         }
-        arrivals.confirm();
-        host.master().reportScore(id, runner.stage().tick(), keyword, accountId, value, subValue);
+        if (arrivals.isBusy())
+        {
+            arrivals.afterSeats(
+                () -> host.master().reportScore(id, runner.stage().tick(), keyword, accountId, value, subValue));
+        }
+        else
+        {
+            host.master().reportScore(id, runner.stage().tick(), keyword, accountId, value, subValue);
+        }
     }
 
     @Override
@@ -246,8 +266,7 @@ final class GameActions implements GameListener
             hash.add(seat).add(area).add(destination.instanceId());
         }
 
-        arrivals.confirm();
-        departures.ask(seats.at(seat), destination);
+        arrivals.afterSeats(() -> departures.ask(seats.at(seat), destination));
     }
 
     @Override
@@ -260,8 +279,7 @@ final class GameActions implements GameListener
             hash.add(request.hashCode());
         }
 
-        arrivals.confirm();
-        departures.ask(members, isParty, target);
+        arrivals.afterSeats(() -> departures.ask(members, isParty, target));
     }
 
     @Override
@@ -310,16 +328,17 @@ final class GameActions implements GameListener
     public void onResult(final int[] ranks)
     {
         game.recordResult(ranks);
-        arrivals.confirm();
-        host.master().reportResult(id, ranks);
+        final int[] copy = ranks.clone();
+        arrivals.afterSeats(() -> host.master()
+            .reportResult(id, Creators.invitesRooms(runner.setup().type()), copy, seats.released(runner.stage())));
     }
 
     @Override
     public void onResult(final long[] userIds, final int[] ranks)
     {
         game.recordResult(userIds, ranks);
-        arrivals.confirm();
-        host.master().reportResult(id, userIds, ranks, seats.lastUserIds(), seats.released(runner.stage()));
+        arrivals.afterSeats(() -> host.master().reportResult(id, Creators.invitesRooms(runner.setup().type()), userIds,
+            ranks, seats.lastUserIds(), seats.released(runner.stage())));
     }
 
     @Override

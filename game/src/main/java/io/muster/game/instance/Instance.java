@@ -308,6 +308,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         if (!runner.joinAttempt(place, offer.player()))
         {
             declineForGame(offer);
+            arrivals.settle(true);
             return false;
         }
         if (arrivals.mayTurnBack(offer))
@@ -315,8 +316,7 @@ public final class Instance implements InstanceAccounts.JoinListener
             arrivals.seat(List.of(offer), nowNs);
             return true;
         }
-        accept(offer);
-        seat(place, offer, nowNs);
+        arrivals.seatAlone(place, offer, nowNs);
         if (offer.journey().refusal() != RefusalCode.NONE)
         {
             actions.vacateReleased(nowNs);
@@ -360,7 +360,15 @@ public final class Instance implements InstanceAccounts.JoinListener
 
     private boolean isLockedFor(final SeatOffer offer)
     {
-        return runner.room().isLocked() && !offer.isSpectator() && offer.player().arrival() != Arrival.RETURNED;
+        return runner.room().isLocked() && !offer.isSpectator() && offer.player().arrival() != Arrival.RETURNED &&
+            !isOfFounder(offer);
+    }
+
+    /** The master gives the first seat to the creator, and the members of a group are asked before the first joins. */
+    private boolean isOfFounder(final SeatOffer offer)
+    {
+        return seats.at(0).lastUserId == 0 && (offer.seat() == 0 || offer.journey().isOfGroup()) &&
+            !OldInstanceRule.PARTIAL_STARTS.holdsFor(runner.stage());
     }
 
     private int placeFor(final SeatOffer offer)

@@ -271,11 +271,10 @@ public final class MasterPublisher
     }
 
     /** Sends a result by seat. */
-    void reportResult(final long instanceId, final int[] ranks)
+    void reportResult(final long instanceId, final boolean invitesRooms, final int[] ranks, final int[] released)
     {
-        encodeSeatRanks(instanceId, ranks).playersCount(0);
-        reportResult.releasedCount(0);
-        send(reportResult.encodedLength());
+        encodeSeatRanks(instanceId, invitesRooms, ranks).playersCount(0);
+        sendResult(released);
     }
 
     /**
@@ -287,7 +286,8 @@ public final class MasterPublisher
      * @param released    the seats whose players the master does not know as leavers yet.
      */
     void reportResult(
-        final long instanceId, final long[] userIds, final int[] ranks, final long[] lastUserIds, final int[] released)
+        final long instanceId, final boolean invitesRooms, final long[] userIds, final int[] ranks,
+        final long[] lastUserIds, final int[] released)
     {
         final boolean isBySeat = userIds.length > RANKED_USERS_MAX;
         final int[] seatRanks = new int[isBySeat ? lastUserIds.length : 0];
@@ -304,11 +304,16 @@ public final class MasterPublisher
         final int[] others = IntStream.range(0, userIds.length).filter((user) -> !isRanked[user])
             .limit(isBySeat ? RANKED_USERS_BESIDE_SEATS_MAX : RANKED_USERS_MAX).toArray();
         final ReportResultEncoder.PlayersEncoder players =
-            encodeSeatRanks(instanceId, seatRanks).playersCount(others.length);
+            encodeSeatRanks(instanceId, invitesRooms, seatRanks).playersCount(others.length);
         for (final int user : others)
         {
             players.next().userId(userIds[user]).rank((short)ranks[user]);
         }
+        sendResult(released);
+    }
+
+    private void sendResult(final int[] released)
+    {
         final int room = MESSAGE_BYTES_MAX - reportResult.encodedLength() - MessageHeaderEncoder.ENCODED_LENGTH -
             ReportResultEncoder.ReleasedEncoder.HEADER_SIZE;
         final ReportResultEncoder.ReleasedEncoder seats = reportResult.releasedCount(Math.min(released.length, room));
@@ -316,10 +321,11 @@ public final class MasterPublisher
         send(reportResult.encodedLength());
     }
 
-    private ReportResultEncoder encodeSeatRanks(final long instanceId, final int[] ranks)
+    private ReportResultEncoder encodeSeatRanks(final long instanceId, final boolean invitesRooms, final int[] ranks)
     {
         final ReportResultEncoder.SeatsEncoder seats = reportResult.wrapAndApplyHeader(message, MESSAGE_OFFSET, header)
-            .instanceId(instanceId).seatsCount(ranks.length);
+            .instanceId(instanceId).invitesRooms(invitesRooms ? BooleanType.TRUE : BooleanType.FALSE)
+            .seatsCount(ranks.length);
         for (final int rank : ranks)
         {
             seats.next().rank((short)rank);

@@ -17,7 +17,7 @@ public final class TickWheels
     public final List<TickWheel> all = new ArrayList<>();
 
     private final int phase;
-    private final VersionLibrary library;
+    public final VersionLibrary library;
     private final NanoClock clock;
     private final InstanceCounters counters;
     private final WorkerProgress progress;

@@ -63,7 +63,9 @@ public final class JarVersion extends URLClassLoader implements JarMark.Loader
     private final long checksum;
     private final long version;
     private final boolean isOld;
+    private final boolean releasesSilently;
     private final Set<String> listed;
+    private final CreatedGames created;
 
     private ServiceSet services = ServiceSet.NONE;
 
@@ -72,6 +74,8 @@ public final class JarVersion extends URLClassLoader implements JarMark.Loader
         super(new URL[]{jar.toURI().toURL()}, GameType.class.getClassLoader());
         classes = new JarFile(jar, true, ZipFile.OPEN_READ, Runtime.version());
         isOld = !JarMark.isIn(classes);
+        releasesSilently = JarMark.releasesSilently(classes);
+        created = new CreatedGames(classes);
         listed = isOld ? Set.copyOf(linesOf(JarIndex.CLASSES)) : Set.of();
         version = VersionFile.versionOf(jar.toPath());
         try (CheckedInputStream in = new CheckedInputStream(new FileInputStream(jar), new CRC32C()))
@@ -237,6 +241,18 @@ public final class JarVersion extends URLClassLoader implements JarMark.Loader
     public boolean isOld()
     {
         return isOld;
+    }
+
+    @Override
+    public boolean releasesSilently()
+    {
+        return releasesSilently;
+    }
+
+    /** Returns the games of which the code of this jar creates instances. */
+    public CreatedGames created()
+    {
+        return created;
     }
 
     @Override

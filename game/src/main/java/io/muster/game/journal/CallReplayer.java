@@ -18,6 +18,7 @@ import io.muster.codecs.GameTimerDecoder;
 import io.muster.codecs.GameWrittenDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.seat.RoomLimits;
 import io.muster.game.AttributeSchema;
 import io.muster.game.BalanceChange;
@@ -25,6 +26,7 @@ import io.muster.game.Destination;
 import io.muster.game.DocumentChange;
 import io.muster.game.GameParameters;
 import io.muster.game.GameType;
+import io.muster.game.LeaveReason;
 import io.muster.game.Player;
 import io.muster.game.WriteOutcome;
 import io.muster.game.guard.GameThread;
@@ -160,7 +162,8 @@ final class CallReplayer
         isGranted = null;
         outputs.clear();
         // A node frees a released seat after the whole tick, and after the join that follows an attempt.
-        if (runner != null && !wasGranted &&
+        // The journal has the leave of a released player as a call of its own.
+        if (runner != null && !wasGranted && !(nextId == GameLeftDecoder.TEMPLATE_ID && runner.leavesAfterRelease()) &&
             !(isBeforeUpdate(lastId) && runner.stage().tick() == nextTick &&
             (isBeforeUpdate(nextId) || nextId == GameTickedDecoder.TEMPLATE_ID)))
         {
@@ -273,11 +276,12 @@ final class CallReplayer
 
     private String on(final GameLeftDecoder message)
     {
-        final int reason = message.reasonRaw();
+        final LeaveReason reason = message.reasonRaw() == SeatReason.REMOVED_BY_GAME.value() ?
+            LeaveReason.RELEASED : MessageConverter.reason(message.reasonRaw());
         final int place = placeOf(message.seat(), message.spectator());
         return call(runner.isSpectator(place) ? "spectatorLeft of spectator " + message.spectator() :
-            "leave of seat " + place + ", " + MessageConverter.reason(reason),
-            () -> runner.leave(place, MessageConverter.reason(reason)));
+            "leave of seat " + place + ", " + reason,
+            () -> runner.leave(place, reason));
     }
 
     private int placeOf(final int seat, final int spectator)

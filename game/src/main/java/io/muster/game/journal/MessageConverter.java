@@ -198,7 +198,12 @@ public final class MessageConverter
     /** Returns the message value of a reason. */
     public static SeatReason reason(final LeaveReason reason)
     {
-        return reason == LeaveReason.LEFT ? SeatReason.LEFT : SeatReason.USER_GONE;
+        return switch (reason)
+        {
+            case LEFT -> SeatReason.LEFT;
+            case USER_GONE -> SeatReason.USER_GONE;
+            case RELEASED -> SeatReason.REMOVED_BY_GAME;
+        };
     }
 
     /** Returns the cause with the name of a code, or STORE_REJECTED if games have no such cause. */

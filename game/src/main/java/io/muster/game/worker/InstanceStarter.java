@@ -5,6 +5,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.game.GameParameters;
 import io.muster.game.GameRandom;
+import io.muster.game.GameType;
 import io.muster.game.Origin;
 import io.muster.game.engine.EngineGame;
 import io.muster.game.instance.Instance;
@@ -16,6 +17,7 @@ import io.muster.game.log.LogWriter;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.PreparedGame;
 import io.muster.game.standby.Standbys;
+import io.muster.game.version.Creators;
 import io.muster.game.worker.LoadingInstances.LoadingInstance;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -67,6 +69,7 @@ final class InstanceStarter
 
         final Origin origin =
             MessageConverter.origin(event.matchId(), event.queue(), event.code(), event.isUnlisted(), event.area());
+        final GameParameters parameters = parametersOf(event);
         if (instances.byId(instanceId) != null || loading.byId(instanceId) != null)
         {
             host.master().instanceNotStarted(instanceId, INSTANCE_NOT_STARTED);
@@ -75,8 +78,8 @@ final class InstanceStarter
         {
             notStarted(instanceId, GAME_TYPE_UNKNOWN);
         }
-        else if (!wheel.type().playersMayCreate() && origin.matchId() == 0 && origin.area().isEmpty() &&
-            event.isPrivate() != BooleanType.TRUE)
+        else if (origin.matchId() == 0 && origin.area().isEmpty() && event.isPrivate() != BooleanType.TRUE &&
+            !mayPlayerCreate(wheel.type(), parameters, event))
         {
             notStarted(instanceId, RefusalCode.CREATE_FORBIDDEN);
         }
@@ -94,9 +97,28 @@ final class InstanceStarter
         }
         else
         {
-            prepare(instanceId, wheel, new GameSetup(
-                wheel.type(), wheel.schema(), seatsMax, event.seed(), parametersOf(event), origin));
+            prepare(instanceId, wheel,
+                new GameSetup(wheel.type(), wheel.schema(), seatsMax, event.seed(), parameters, origin));
         }
+    }
+
+    private boolean mayPlayerCreate(
+        final GameType type, final GameParameters parameters, final StartInstanceDecoder event)
+    {
+        if (!type.playersMayCreate() || Creators.invitesRooms(type))
+        {
+            return type.playersMayCreate();
+        }
+
+        final boolean isChosen = event.isServed() == BooleanType.TRUE && !parameters.equals(GameParameters.NONE);
+        if (isChosen || Creators.isCreatedByCode(type, instances.wheels().library))
+        {
+            LogWriter.addOfInstance(type.name(), event.instanceId(), 0, true, "a player gets CREATE_FORBIDDEN: " +
+                (isChosen ? "a queue or an area chooses the parameters" : "the project's code may create instances") +
+                " of this game; if players may do that too, declare playersMayCreate = true");
+            return false;
+        }
+        return true;
     }
 
     private boolean isOverloaded()

@@ -53,7 +53,7 @@ class MasterPublisherTest
     {
         final long[] userIds = LongStream.rangeClosed(1, 200).toArray();
         final int[] ranks = IntStream.rangeClosed(1, 200).toArray();
-        publisher.reportResult(7, userIds, ranks, Arrays.copyOf(Arrays.copyOf(userIds, 112), 200), ranks);
+        publisher.reportResult(7, false, userIds, ranks, Arrays.copyOf(Arrays.copyOf(userIds, 112), 200), ranks);
 
         final List<Integer> reported = new ArrayList<>();
         ring.read((typeId, buffer, index, length) ->

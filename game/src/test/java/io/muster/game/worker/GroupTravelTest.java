@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static io.muster.codecs.RefusalCode.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -141,7 +143,7 @@ class GroupTravelTest
 
         worker.replyForGroup(0, NONE, 1, 2);
 
-        assertEquals(List.of("handOver 0", "handOver 1", "leave 0"), game.take());
+        assertEquals(List.of("handOver 0", "handOver 1", "leave 0", "leave 1"), game.take());
         assertEquals(List.of("handed 1 {\"name\":\"host\"}", BOB_HANDED), worker.commands());
     }
 
@@ -192,6 +194,33 @@ class GroupTravelTest
         assertEquals(List.of("declined " + size + " GAME_FAILED", "ended 1 GAME_FAILED"), worker.commands());
         assertEquals(1, worker.node.failures.size());
         worker.node.failures.clear();
+    }
+
+    @Test
+    void shouldTurnAllBackIfAJoinThrowsAfterAnotherHasAskedForATransfer()
+    {
+        start();
+
+        worker.offer(0, "passing", 2, NONE);
+        worker.offer(1, "poison", 2, NONE);
+
+        assertEquals(List.of("declined 2 GAME_FAILED", "ended 1 GAME_FAILED"), worker.commands());
+        assertEquals(1, worker.node.failures.size());
+        worker.node.failures.clear();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 1, 2 })
+    void shouldLetOnlyItsFoundersIntoARoomThatLocksAtItsStart(final int founders)
+    {
+        worker.node.start(1, "portal", PortalGame.LOCKED_SEATS);
+        worker.commands();
+
+        IntStream.range(0, founders).forEach((seat) -> worker.offer(seat, "ada", founders == 1 ? 0 : founders, NONE));
+        worker.offer(founders, "stranger", 0, NONE);
+
+        assertEquals(Stream.concat(IntStream.rangeClosed(1, founders).mapToObj((it) -> "accepted " + it),
+            Stream.of("declined " + (founders + 1) + " INSTANCE_LOCKED")).toList(), worker.commands());
     }
 
     @Test

@@ -270,7 +270,7 @@ class PlayTest
         fixture.work();
 
         assertEquals(List.of("released 11"), fixture.commands());
-        assertEquals(List.of("join 0 ann", "input 0 r"), fixture.scriptedGame().received);
+        assertEquals(List.of("join 0 ann", "input 0 r", "leave 0 RELEASED"), fixture.scriptedGame().received);
         assertEquals(List.of("1 refused NOT_SEATED"), fixture.packets());
     }
 

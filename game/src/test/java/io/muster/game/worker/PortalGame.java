@@ -20,6 +20,9 @@ final class PortalGame implements Game
     /** The requests of one input. Those of three inputs exceed the limit of a tick. */
     static final int CROWD = Stage.TRANSFERS_PER_TICK_MAX / 2;
 
+    /** A room with so many seats is locked from its start. */
+    static final int LOCKED_SEATS = 3;
+
     private final List<String> calls;
     private Stage stage;
 
@@ -71,6 +74,7 @@ final class PortalGame implements Game
     public void init(final Stage newStage)
     {
         stage = newStage;
+        stage.room().lock(stage.seatsMax() == LOCKED_SEATS);
     }
 
     @Override

@@ -179,7 +179,7 @@ class SeatClosingTest
         fixture.ack(GAME, ANN, 1);
         fixture.work();
         assertCommands("released 11 REMOVED_BY_GAME");
-        assertCalls("input 0 e1", "input 0 r");
+        assertCalls("input 0 e1", "input 0 r", "leave 0 RELEASED");
     }
 
     @Test
@@ -226,8 +226,8 @@ class SeatClosingTest
         fixture.offer(8, 14, 3, "dan");
         fixture.advance(200);
 
-        assertEquals(
-            List.of("join 3 cat", "node stopping", "join 3 dan"), fixture.scriptedGames.created.get(1).received);
+        assertEquals(List.of("join 3 cat", "node stopping", "leave 3 RELEASED", "join 3 dan"),
+            fixture.scriptedGames.created.get(1).received);
     }
 
     private void assertCommands(final String... expected)

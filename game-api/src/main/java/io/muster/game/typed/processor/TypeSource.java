@@ -169,6 +169,9 @@ final class TypeSource
         add.accept("boolean usesStore", rules.usesStore() + " || !collections().isEmpty()");
         add.accept("boolean requiresAccount", rules.requiresAccount());
         add.accept("boolean playersMayCreate", rules.playersMayCreate());
+        add.accept("boolean declaresCreators", game.getAnnotationMirrors().stream()
+            .flatMap((it) -> it.getElementValues().keySet().stream())
+            .anyMatch((it) -> it.getSimpleName().contentEquals("playersMayCreate")));
         add.accept("int graceSeconds", rules.graceSeconds());
         add.accept("boolean wantsStandby", rules.wantsStandby());
         add.accept("boolean allowsFarStandby", rules.allowsFarStandby());

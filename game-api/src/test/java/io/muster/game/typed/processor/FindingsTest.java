@@ -114,7 +114,7 @@ class FindingsTest
     {
         new CompiledProject(folder).load("class Plain { }");
 
-        assertEquals(List.of("1"), Files.readAllLines(folder.resolve("classes/META-INF/muster/edition")));
+        assertEquals(List.of("1 leave"), Files.readAllLines(folder.resolve("classes/META-INF/muster/edition")));
     }
 
     @Test

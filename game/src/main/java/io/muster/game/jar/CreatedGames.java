@@ -1,0 +1,100 @@
+package io.muster.game.jar;
+
+import io.muster.game.Destination;
+import io.muster.game.NewInstance;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+/**
+ * The games of which the code of a jar creates instances, by the texts in the methods that make a {@link NewInstance}.
+ * The host must know them before the first such call, or a player could create a paid game for free until then.
+ */
+public final class CreatedGames
+{
+    private static final String NEW_INSTANCE = NewInstance.class.getName().replace('.', '/');
+    private static final String DESTINATION = Destination.class.getName().replace('.', '/');
+
+    private final List<Creator> creators = new ArrayList<>();
+
+    /** A method with its number of creations, and all its constants that are texts. */
+    private record Creator(long creations, List<String> texts)
+    {
+    }
+
+    CreatedGames(final JarFile jar) throws IOException
+    {
+        for (final JarEntry entry : jar.versionedStream().filter((it) -> it.getName().endsWith(".class") &&
+            !it.getName().startsWith("io/muster/game/")).toList())
+        {
+            try (InputStream in = jar.getInputStream(entry))
+            {
+                final byte[] bytes = in.readAllBytes();
+                if (new String(bytes, ISO_8859_1).contains(NEW_INSTANCE))
+                {
+                    add(ClassFile.of().parse(bytes));
+                }
+            }
+        }
+    }
+
+    private void add(final ClassModel type)
+    {
+        for (final MethodModel method : type.methods())
+        {
+            final List<CodeElement> code = method.code().stream().flatMap((it) -> it.elementStream()).toList();
+            final long creations = code.stream().filter(CreatedGames::creates).count();
+            if (creations > 0)
+            {
+                creators.add(new Creator(creations, code.stream()
+                    .map((it) -> it instanceof ConstantInstruction constant ? constant.constantValue() : null)
+                    .filter(String.class::isInstance).map(String.class::cast).toList()));
+            }
+        }
+    }
+
+    private static boolean creates(final CodeElement element)
+    {
+        return switch (element)
+        {
+            case InvokeInstruction call -> creates(call.owner().asInternalName(), call.name().stringValue());
+            case InvokeDynamicInstruction reference -> reference.bootstrapArgs().stream()
+                .anyMatch((it) -> it instanceof DirectMethodHandleDesc method &&
+                creates(method.owner().descriptorString().replaceAll("^L|;$", ""), method.methodName()));
+            default -> false;
+        };
+    }
+
+    private static boolean creates(final String owner, final String method)
+    {
+        return owner.equals(DESTINATION) && method.equals("create") ||
+            owner.equals(NEW_INSTANCE) && method.equals("<init>");
+    }
+
+    /**
+     * True if the code may create a game. A method that names fewer games than it creates computes a name, which may
+     * be that of any game.
+     *
+     * @param isGame true for the name of a game that the node knows.
+     */
+    public boolean mayInclude(final String game, final Predicate<String> isGame)
+    {
+        return creators.stream()
+            .anyMatch((it) -> it.texts.contains(game) || it.texts.stream().filter(isGame).count() < it.creations);
+    }
+}
