@@ -4,6 +4,7 @@ import io.muster.node.Await;
 import io.muster.node.time.RunClock;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
+import org.shredzone.acme4j.Login;
 import org.shredzone.acme4j.Order;
 import org.shredzone.acme4j.PollableResource;
 import org.shredzone.acme4j.Problem;
@@ -14,6 +15,9 @@ import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
 import org.shredzone.acme4j.exception.AcmeNetworkException;
+import org.shredzone.acme4j.exception.AcmeProtocolException;
+import org.shredzone.acme4j.exception.AcmeRateLimitedException;
+import org.shredzone.acme4j.exception.AcmeServerException;
 
 import java.io.IOException;
 import java.nio.channels.UnresolvedAddressException;
@@ -50,7 +54,8 @@ final class AcmeAuthority implements Authority
     }
 
     @Override
-    public List<X509Certificate> order(final KeyPair account, final KeyPair key) throws OrderException
+    public List<X509Certificate> order(final KeyPair account, final KeyPair key, final X509Certificate replacedOrNull)
+        throws OrderException
     {
         final AcmeTransport transport = new AcmeTransport(settings.trustOrNull());
         try
@@ -59,8 +64,8 @@ final class AcmeAuthority implements Authority
             session.getMetadata().getTermsOfService()
                 .ifPresent((terms) -> log.accept("the order accepts the authority's terms: " + terms));
             // An authority returns the existing account of a key, so the server need not store its address.
-            final Order order = new AccountBuilder().useKeyPair(account).agreeToTermsOfService().createLogin(session)
-                .newOrder().domains(settings.domains()).create();
+            final Login login = new AccountBuilder().useKeyPair(account).agreeToTermsOfService().createLogin(session);
+            final Order order = create(login, replacedOrNull, transport);
             for (final Authorization authorization : order.getAuthorizations())
             {
                 prove(authorization);
@@ -83,6 +88,30 @@ final class AcmeAuthority implements Authority
         {
             challenges.clear();
         }
+    }
+
+    /**
+     * An order that names the certificate which it replaces (RFC 9773) is free of the rate limits. An authority may
+     * refuse that name, as after a change of the account, or if an unfinished order has named it.
+     */
+    private Order create(final Login login, final X509Certificate replacedOrNull, final AcmeTransport transport)
+        throws AcmeException
+    {
+        if (replacedOrNull != null)
+        {
+            try
+            {
+                return login.newOrder().domains(settings.domains()).replaces(replacedOrNull).create();
+            }
+            catch (final AcmeServerException | AcmeProtocolException ex)
+            {
+                if (ex instanceof AcmeRateLimitedException || transport.retryAfter().isAfter(Instant.now()))
+                {
+                    throw ex;
+                }
+            }
+        }
+        return login.newOrder().domains(settings.domains()).create();
     }
 
     private void prove(final Authorization authorization) throws AcmeException

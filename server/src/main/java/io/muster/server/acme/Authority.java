@@ -24,8 +24,8 @@ interface Authority
         }
     }
 
-    /** Returns the chain of a new certificate for a key. */
-    List<X509Certificate> order(KeyPair account, KeyPair key) throws OrderException;
+    /** Returns the chain of a new certificate for a key. @param replacedOrNull the certificate that is renewed. */
+    List<X509Certificate> order(KeyPair account, KeyPair key, X509Certificate replacedOrNull) throws OrderException;
 
     /** Returns the time at which the authority wants a certificate renewed, if it replies and names a time. */
     Optional<Instant> suggestedRenewal(KeyPair account, X509Certificate certificate);

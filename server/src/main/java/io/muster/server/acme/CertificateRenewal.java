@@ -130,7 +130,7 @@ final class CertificateRenewal
             backoff.fail(count, clock.instant(), waitMax(), Instant.MIN, "the server has stopped during an order");
             log.accept("ordering for " + settings.order());
             final KeyPair key = KeyFiles.newKey();
-            final List<X509Certificate> chain = authority.order(files.account(), key);
+            final List<X509Certificate> chain = authority.order(files.account(), key, certificateOrNull);
             if (chain.isEmpty() || !chain.get(0).getPublicKey().equals(key.getPublic()))
             {
                 throw new OrderException("the authority has sent no certificate of the server's key", Instant.MIN);

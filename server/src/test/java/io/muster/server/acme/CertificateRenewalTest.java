@@ -218,7 +218,8 @@ class CertificateRenewalTest
         Instant suggestion;
 
         @Override
-        public List<X509Certificate> order(final KeyPair account, final KeyPair key) throws OrderException
+        public List<X509Certificate> order(final KeyPair account, final KeyPair key, final X509Certificate replaced)
+            throws OrderException
         {
             orderMinutes.add(Duration.between(START, now).toMinutes());
             accounts.add(account.getPublic());
