@@ -48,6 +48,7 @@ final class EngineServer
     /** True if the server only tries a version, on ports that players cannot reach. */
     boolean isProbe;
 
+    private long readyCalls;
     private long pingNs;
     private long reservedNs;
     private long inPlayNs;
@@ -70,7 +71,8 @@ final class EngineServer
     /** After an allocation this ends the instance, and the server waits for the next. */
     void ready(final long nowNs)
     {
-        if (game != null && nowNs - sinceNs < CROSSING_NS && !game.isOver && !game.hasResult)
+        readyCalls++;
+        if (game != null && !game.isOver && !game.hasResult && (nowNs - sinceNs < CROSSING_NS || isOfStart(nowNs)))
         {
             return;
         }
@@ -80,6 +82,13 @@ final class EngineServer
             game = null;
         }
         enter(ServerState.READY, nowNs);
+    }
+
+    /** Unreal's SDK calls Ready by itself. So a server that does that too calls it twice while it starts. */
+    private boolean isOfStart(final long nowNs)
+    {
+        return readyCalls == 2 && nowNs - startedNs < TimeUnit.SECONDS.toNanos(type.file.startSeconds()) &&
+            game.roster.seated().size() == game.roster.all().size();
     }
 
     /** @param seconds 0 for ever. An instance is not affected. */

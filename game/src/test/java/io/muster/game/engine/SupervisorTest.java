@@ -4,6 +4,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ServerSupply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
@@ -181,6 +182,19 @@ class SupervisorTest
         node.started.get(0).ready(node.nowNs);
 
         assertNull(node.started.get(0).game);
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "5, true", "60, false" })
+    void shouldKeepTheInstanceOfAServerThatCallsReadyTwiceWhileItStarts(final int seconds, final boolean isKept)
+    {
+        warm(duel);
+        final EngineGame game = node.request(duel);
+        node.run(seconds, node::behave);
+
+        node.started.get(0).ready(node.nowNs);
+
+        assertEquals(isKept ? game : null, node.started.get(0).game);
     }
 
     /** Servers, instances and deployments act at random. */
