@@ -2,6 +2,7 @@ using System;
 using System.Collections.Generic;
 using System.IO;
 using System.Linq;
+using System.Net;
 using System.Net.Http;
 using System.Text;
 using System.Threading;
@@ -19,17 +20,32 @@ namespace Muster
     {
         private const int HealthMs = 1_000;
         private const int Attempts = 3;
+        private const int ConnectionsMax = 64;
 
-        private readonly HttpClient _http = new(new HttpClientHandler { UseProxy = false, MaxConnectionsPerServer = 64 })
-        {
-            Timeout = Timeout.InfiniteTimeSpan,
-        };
+        private readonly HttpClient _http;
         private readonly string _url = "http://127.0.0.1:" + Environment.GetEnvironmentVariable("AGONES_SDK_HTTP_PORT");
         private bool _isStarted;
         private bool _isDisposed;
 
-        public EngineServer() =>
+        public EngineServer()
+        {
             Port = int.TryParse(Environment.GetEnvironmentVariable("MUSTER_PORT"), out int port) ? port : 0;
+            var handler = new HttpClientHandler { UseProxy = false };
+            try
+            {
+                handler.MaxConnectionsPerServer = ConnectionsMax;
+            }
+            catch (Exception failure) when (failure is NotImplementedException or NotSupportedException)
+            {
+                // Unity's Mono lacks that property. With its two connections, the watch and a call would block Health.
+                // It drops the settings of an idle service point, so the default must change.
+#pragma warning disable SYSLIB0014
+                ServicePointManager.DefaultConnectionLimit =
+                    Math.Max(ServicePointManager.DefaultConnectionLimit, ConnectionsMax);
+#pragma warning restore SYSLIB0014
+            }
+            _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
+        }
 
         /// <summary>Raised when the server has an <see cref="Instance"/>.</summary>
         public event Action? Allocated;
