@@ -4,8 +4,8 @@ package io.muster.game.web;
  * The end of a {@link WebRequest}.
  *
  * @param status  of HTTP, or 0 if no reply has arrived. Then the host may still have acted on the request.
- * @param body    read as UTF-8; empty after a failure.
- * @param failure empty, {@code NO_REPLY}, or {@code BODY_TOO_LARGE}.
+ * @param body    read in the charset that the reply names, or else as UTF-8; empty after a failure.
+ * @param failure empty, {@code NO_REPLY}, {@code BODY_TOO_LARGE}, or {@code BODY_UNREADABLE} if the body is no text.
  */
 public record WebResponse(int status, String body, String failure)
 {

@@ -2,6 +2,7 @@ package io.muster.node.status;
 
 import io.muster.node.time.RunTimeout;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -12,8 +13,14 @@ import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URL;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -21,6 +28,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.InflaterInputStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -50,31 +59,72 @@ public record HttpCaller(
         return thread;
     });
 
-    /** A whole reply. The JDK drops the body of the status 401 to a POST. */
-    public record HttpReply(int status, byte[] body)
+    /**
+     * A whole reply. The JDK drops the body of the status 401 to a POST.
+     *
+     * @param body         without its Content-Encoding.
+     * @param type         the Content-Type, or empty.
+     * @param retryAfterMs the wait that the header Retry-After asks for, or 0.
+     */
+    public record HttpReply(int status, byte[] body, String type, long retryAfterMs)
     {
         public boolean isOk()
         {
             return status == HttpURLConnection.HTTP_OK;
         }
 
+        /** Returns the body in its charset, with a replacement for each unreadable character. */
         public String text()
         {
-            return new String(body, StandardCharsets.UTF_8);
+            return withoutMark(new String(body, Objects.requireNonNullElse(charsetOrNull(), StandardCharsets.UTF_8)));
+        }
+
+        /** @throws UnusableBody if the charset is unknown, or the body is no text in it. */
+        public String exactText() throws UnusableBody
+        {
+            final Charset charset = body.length == 0 ? StandardCharsets.UTF_8 : charsetOrNull();
+            if (charset == null)
+            {
+                throw new UnusableBody(this, false, "the reply has an unknown charset");
+            }
+            try
+            {
+                return withoutMark(charset.newDecoder().decode(ByteBuffer.wrap(body)).toString());
+            }
+            catch (final CharacterCodingException ex)
+            {
+                throw new UnusableBody(this, false, "the reply is no text in " + charset);
+            }
+        }
+
+        /** A byte order mark outranks the header, as in a browser. */
+        private Charset charsetOrNull()
+        {
+            final String start = HexFormat.of().formatHex(body, 0, Math.min(3, body.length));
+            return start.equals("efbbbf") ? StandardCharsets.UTF_8 :
+                start.matches("(feff|fffe).*") ? StandardCharsets.UTF_16 : HttpHeaders.charsetOf(type);
+        }
+
+        private static String withoutMark(final String text)
+        {
+            return text.startsWith("\uFEFF") ? text.substring(1) : text;
         }
     }
 
-    /** A reply whose body is above the limit. */
-    public static final class LongReply extends IOException
+    /** A reply whose body is above the limit, or cannot be decoded. */
+    public static final class UnusableBody extends IOException
     {
         private static final long serialVersionUID = 1;
 
-        public final int status;
+        /** The reply, whose body does not count. */
+        public final transient HttpReply head;
+        public final boolean isTooLong;
 
-        LongReply(final int status, final int bytesMax)
+        UnusableBody(final HttpReply head, final boolean isTooLong, final String sentence)
         {
-            super("the reply is longer than " + bytesMax + " bytes");
-            this.status = status;
+            super(sentence);
+            this.head = head;
+            this.isTooLong = isTooLong;
         }
     }
 
@@ -108,12 +158,25 @@ public record HttpCaller(
      * Sends a request, and reads the reply of any status.
      *
      * @param bodyOrNull of a POST; null for a GET.
-     * @throws IOException if there is no reply in time, only a part of a reply, or too long a reply.
+     * @throws IOException if there is no reply in time, only a part of a reply, or an {@link UnusableBody}.
      */
     public HttpReply send(final String url, final Map<String, String> headers, final byte[] bodyOrNull)
         throws IOException
     {
         return send(bodyOrNull == null ? "GET" : "POST", url, headers, bodyOrNull);
+    }
+
+    /** Sends a POST whose reply counts whatever its body is, since the receiver would otherwise get it again. */
+    public HttpReply deliver(final String url, final Map<String, String> headers, final byte[] body) throws IOException
+    {
+        try
+        {
+            return send(url, headers, body);
+        }
+        catch (final UnusableBody ex)
+        {
+            return ex.head;
+        }
     }
 
     /** Sends a request with any method, as above. */
@@ -190,6 +253,7 @@ public record HttpCaller(
         throws IOException
     {
         connection.setRequestProperty("Accept", "*/*");
+        connection.setRequestProperty("Accept-Encoding", "identity");
         headers.forEach(connection::setRequestProperty);
         if (bodyOrNull != null)
         {
@@ -269,6 +333,8 @@ public record HttpCaller(
         throws IOException
     {
         final int status = connection.getResponseCode();
+        final HttpReply head = new HttpReply(status, new byte[0],
+            Objects.requireNonNullElse(connection.getContentType(), ""), HttpHeaders.retryAfterMsOf(connection));
         try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST ?
             connection.getInputStream() : connection.getErrorStream())
         {
@@ -279,7 +345,7 @@ public record HttpCaller(
             {
                 if (length > replyBytesMax - body.size())
                 {
-                    throw new LongReply(status, replyBytesMax);
+                    throw tooLong(head);
                 }
                 body.write(part, 0, length);
                 received.addAndGet(length);
@@ -288,7 +354,48 @@ public record HttpCaller(
             {
                 throw new EOFException("the reply is shorter than announced");
             }
-            return new HttpReply(status, body.toByteArray());
+            return new HttpReply(status, decoded(head, body.toByteArray(), connection.getContentEncoding()),
+                head.type, head.retryAfterMs);
         }
+    }
+
+    /** Some hosts compress although the request asks for identity. The limit holds for the result too. */
+    private byte[] decoded(final HttpReply head, final byte[] body, final String encodingOrNull) throws UnusableBody
+    {
+        if (encodingOrNull == null || body.length == 0)
+        {
+            return body;
+        }
+        final byte[] plain;
+        try (InputStream in = decoding(encodingOrNull, new ByteArrayInputStream(body)))
+        {
+            plain = in.readNBytes((int)Math.min(Integer.MAX_VALUE, replyBytesMax + 1L));
+        }
+        catch (final IOException ex)
+        {
+            throw new UnusableBody(head, false, "the Content-Encoding of the reply cannot be decoded");
+        }
+        if (plain.length > replyBytesMax)
+        {
+            throw tooLong(head);
+        }
+        return plain;
+    }
+
+    private static InputStream decoding(final String encoding, final InputStream packed) throws IOException
+    {
+        return switch (encoding.strip().toLowerCase(Locale.ROOT))
+        {
+            // Some hosts put their charset there.
+            case "", "identity", "none", "utf-8" -> packed;
+            case "gzip", "x-gzip" -> new GZIPInputStream(packed);
+            case "deflate" -> new InflaterInputStream(packed);
+            default -> throw new IOException("the encoding is unknown");
+        };
+    }
+
+    private UnusableBody tooLong(final HttpReply head)
+    {
+        return new UnusableBody(head, true, "the reply is longer than " + replyBytesMax + " bytes");
     }
 }

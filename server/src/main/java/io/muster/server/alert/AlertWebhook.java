@@ -2,6 +2,8 @@ package io.muster.server.alert;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.status.HttpCaller;
+import io.muster.node.status.RetryGate;
+import io.muster.node.text.UrlUser;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -12,6 +14,8 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import static io.muster.node.text.PlainJson.JSON;
 
@@ -22,10 +26,12 @@ import static io.muster.node.text.PlainJson.JSON;
 final class AlertWebhook implements AlertChannel
 {
     private static final HttpCaller HTTP = HttpCaller.of(10_000).withReplyTimeout(30_000).withReplyBytesMax(1 << 20);
+    private static final Pattern USER = Pattern.compile("^(https?://)([^/?#]*)@");
     private static final int DISCORD_SUPPRESS_EMBEDS = 4;
 
     private final String url;
     private final HttpCaller http;
+    private final RetryGate gate = new RetryGate(System::currentTimeMillis);
     /** The headers but the first make ntfy show two fields instead of the whole object. */
     private final Map<String, String> headers = new HashMap<>(Map.of(
         "Content-Type", "application/json", "X-Template", "yes", "X-Title", "{{.title}}", "X-Message", "{{.message}}"));
@@ -35,11 +41,14 @@ final class AlertWebhook implements AlertChannel
     AlertWebhook(final URI address, final HttpCaller http)
     {
         this.http = http;
-        url = address.toASCIIString();
-        if (address.getUserInfo() != null)
+        // A URI has no user if that has an @ of its own, or if the name of the host has a _.
+        final Matcher parts = USER.matcher(address.toASCIIString());
+        url = parts.replaceFirst("$1");
+        if (parts.reset().find())
         {
+            final String login = UrlUser.decoded(parts.group(2)) + (parts.group(2).contains(":") ? "" : ":");
             headers.put("Authorization",
-                "Basic " + Base64.getEncoder().encodeToString(address.getUserInfo().getBytes(StandardCharsets.UTF_8)));
+                "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
         }
     }
 
@@ -60,10 +69,11 @@ final class AlertWebhook implements AlertChannel
     @Override
     public void send(final Notification notification) throws IOException
     {
+        gate.pass();
         final int status;
         try
         {
-            status = http.send(url, headers, JSON.writeValueAsBytes(bodyOf(notification))).status();
+            status = gate.note(http.deliver(url, headers, JSON.writeValueAsBytes(bodyOf(notification)))).status();
         }
         catch (final IOException | RuntimeException ex)
         {

@@ -11,6 +11,7 @@ import com.nimbusds.jose.util.Resource;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.SecretFile;
 import io.muster.node.text.TextFile;
+import io.muster.node.text.WebUrls;
 import io.muster.node.tls.PemFile;
 
 import java.io.IOException;
@@ -147,12 +148,12 @@ final class IssuerKeys
         {
             return new JWSVerificationKeySelector<>(issuer.algorithms, JWKSourceBuilder.<SecurityContext>create(
                 URI.create(url).toURL(), (ignored) -> requests.get(url, (reply) ->
-                keysOf(isDiscovered ? ServiceRequests.fetch(jwksUrlOf(issuer, reply)) : reply)))
+                keysOf(isDiscovered ? requests.fetch(jwksUrlOf(issuer, reply)) : reply)))
                 .refreshAheadCache(false).outageTolerant(OUTAGE_MS).build());
         }
         catch (final IOException ex)
         {
-            throw ErrorCode.SETTING_MALFORMED.exception(issuer.prefix + "jwksUrl" + ServiceRequests.URL_RULE);
+            throw ErrorCode.SETTING_MALFORMED.exception(issuer.prefix + "jwksUrl is no URL");
         }
     }
 
@@ -160,8 +161,8 @@ final class IssuerKeys
     {
         final String url = configuration.path("jwks_uri").asText();
         final boolean isDowngrade = issuer.issuer.startsWith("https:") && !url.startsWith("https:");
-        if (!issuer.issuer.equals(configuration.path("issuer").asText()) || !ServiceRequests.isSecure(url) ||
-            isDowngrade)
+        if (!issuer.issuer.equals(configuration.path("issuer").asText()) || isDowngrade ||
+            !WebUrls.secureFaultOf(url).isEmpty())
         {
             throw new IOException("its OIDC configuration names another issuer, or no jwks_uri with https");
         }

@@ -3,6 +3,7 @@ package io.muster.world.account;
 import com.nimbusds.jose.JWSAlgorithm;
 import io.muster.node.settings.Settings;
 import io.muster.node.text.TextFile;
+import io.muster.node.text.WebUrls;
 
 import java.util.Map;
 import java.util.Set;
@@ -61,8 +62,8 @@ final class IssuerSettings
         settings.require(!algorithms.isEmpty() && algorithms.stream()
             .allMatch((it) -> it.getName().matches(secretFile.isEmpty() ? "[REP]S(256|384|512)" : "HS(256|384|512)")),
             prefix + "algorithms: a secret has HS256, HS384 or HS512, and a public key RS, PS or ES with these sizes");
-        settings.require(hasFile || ServiceRequests.isSecure(jwksUrl.isEmpty() ? issuer : jwksUrl),
-            prefix + (jwksUrl.isEmpty() ? "issuer" : "jwksUrl") + ServiceRequests.URL_RULE);
+        final String fault = hasFile ? "" : WebUrls.secureFaultOf(jwksUrl.isEmpty() ? issuer : jwksUrl);
+        settings.require(fault.isEmpty(), prefix + (jwksUrl.isEmpty() ? "issuer " : "jwksUrl ") + fault);
     }
 
     private static Set<String> partsOf(final String separator, final String text)

@@ -4,29 +4,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.node.status.RetryGate;
 import io.muster.node.time.RunClock;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 import static io.muster.node.text.PlainJson.JSON;
 
 /** The HTTP requests to one external service. It reports when the service fails, and when it is back. */
-public final class ServiceRequests
+final class ServiceRequests
 {
-    public static final String URL_RULE = " must be a URL with https, or with http and a loopback address";
-
     private static final int TIMEOUT_MS = 3_000;
     private static final int REPLY_BYTES_MAX = 256 * 1024;
     private static final HttpCaller HTTP = HttpCaller.of(TIMEOUT_MS).withReplyBytesMax(REPLY_BYTES_MAX);
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
     private final AtomicBoolean isAway = new AtomicBoolean();
+    private final RetryGate gate = new RetryGate(System::currentTimeMillis);
     private final String service;
     private final Consumer<String> warnings;
 
@@ -42,21 +38,6 @@ public final class ServiceRequests
     {
         this.service = service;
         this.warnings = warnings;
-    }
-
-    /** True if nobody in the network can read or forge the traffic to a URL. */
-    public static boolean isSecure(final String url)
-    {
-        try
-        {
-            final URI uri = new URI(url);
-            return uri.getHost() != null && uri.getUserInfo() == null && ("https".equals(uri.getScheme()) ||
-                "http".equals(uri.getScheme()) && LOOPBACK.matcher(uri.getHost()).matches());
-        }
-        catch (final URISyntaxException ex)
-        {
-            return false;
-        }
     }
 
     /** True if the last request has failed. */
@@ -88,15 +69,16 @@ public final class ServiceRequests
     }
 
     /** The URL may contain a key, and the JDK's exceptions may quote the URL. So only their class is passed on. */
-    static JsonNode fetch(final String url) throws IOException
+    JsonNode fetch(final String url) throws IOException
     {
+        gate.pass();
         final HttpReply reply;
         try
         {
-            reply = send(url);
+            reply = gate.note(send(url));
             if (reply.isOk())
             {
-                return JSON.readTree(reply.body());
+                return JSON.readTree(reply.exactText());
             }
         }
         catch (final IOException | IllegalArgumentException ex)

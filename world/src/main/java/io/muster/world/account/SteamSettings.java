@@ -1,6 +1,7 @@
 package io.muster.world.account;
 
 import io.muster.node.settings.Settings;
+import io.muster.node.text.WebUrls;
 
 /** The settings of logins with Steam tickets, which are off without an app id. */
 final class SteamSettings
@@ -20,6 +21,7 @@ final class SteamSettings
         settings.require(appId == 0 || !identity.isEmpty() && !keyFile.isEmpty(),
             "accounts.steam.appId needs accounts.steam.identity and accounts.steam.keyFile");
         settings.warnOfUnused("accounts.steam.appId", appId != 0, "accounts.steam.identity", "accounts.steam.keyFile");
-        settings.require(ServiceRequests.isSecure(url), "accounts.steam.url" + ServiceRequests.URL_RULE);
+        final String fault = WebUrls.secureFaultOf(url);
+        settings.require(fault.isEmpty(), "accounts.steam.url " + fault);
     }
 }

@@ -2,6 +2,7 @@ package io.muster.world.mail;
 
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
+import io.muster.node.text.UrlUser;
 
 import java.net.URL;
 import java.util.concurrent.TimeUnit;
@@ -74,7 +75,7 @@ public final class MailSettings
                 "mail.url must be smtp://USER@HOST:PORT, smtps://USER@HOST:PORT or print, without a password");
         }
         final boolean beginsWithTls = parts.group(1).equals("smtps");
-        return new SmtpServer(beginsWithTls, parts.group(2) == null ? null : parts.group(2).replace("%40", "@"),
+        return new SmtpServer(beginsWithTls, parts.group(2) == null ? null : UrlUser.decoded(parts.group(2)),
             parts.group(3).replaceAll("[\\[\\]]", ""),
             parts.group(4) != null ? Integer.parseInt(parts.group(4)) : beginsWithTls ? 465 : 587);
     }

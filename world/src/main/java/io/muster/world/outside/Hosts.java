@@ -1,5 +1,7 @@
 package io.muster.world.outside;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+
 import java.util.concurrent.CompletableFuture;
 
 /** Sends the requests of services. Any thread may call the methods. */
@@ -10,9 +12,13 @@ public interface Hosts
     {
     }
 
-    /** The fields of the game API's {@code WebResponse}. */
-    record HostResponse(int status, String body, String failure)
+    /** The fields of the game API's {@code WebResponse}, and the wait that the host asks for. */
+    record HostResponse(int status, String body, String failure, @JsonIgnore long retryAfterMs)
     {
+        public HostResponse(final int status, final String body, final String failure)
+        {
+            this(status, body, failure, 0);
+        }
     }
 
     /** True if the operator has listed a host. */

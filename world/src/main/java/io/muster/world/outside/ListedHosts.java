@@ -3,15 +3,13 @@ package io.muster.world.outside;
 import io.muster.game.service.Call;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.node.status.HttpHeaders;
 import io.muster.world.outside.Hosts.HostRequest;
 import io.muster.world.outside.Hosts.HostResponse;
 import org.agrona.concurrent.EpochClock;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.util.Comparator;
+import java.nio.charset.Charset;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -27,9 +24,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 record ListedHosts(Map<String, ListedHost> hosts, Function<String, Executor> threads, EpochClock clock) implements Hosts
 {
     private static final HttpCaller HTTP =
-        HttpCaller.of(5_000).withReplyTimeout(10_000).withReplyBytesMax(Call.VALUE_BYTES_MAX);
-    /** A shorter word of a header or a URL is no secret, such as {@code Bearer}. */
-    private static final int SECRET_LENGTH_MIN = 12;
+        HttpCaller.of(5_000).withReplyTimeout(15_000).withReplyBytesMax(Call.VALUE_BYTES_MAX);
 
     record ListedHost(String url, Map<String, String> headers)
     {
@@ -44,23 +39,6 @@ record ListedHosts(Map<String, ListedHost> hosts, Function<String, Executor> thr
             final String[] own = url.split("\\?", 2);
             final String path = target.startsWith("/") ? own[0].replaceFirst("/$", "") : own[0];
             return path + target + (own.length == 1 ? "" : (target.contains("?") ? "&" : "?") + own[1]);
-        }
-
-        /** Errors often quote the request, and a response is captured. */
-        String withoutSecrets(final String text)
-        {
-            final Stream<String> ofHeaders = headers.entrySet().stream()
-                .filter((it) -> !it.getKey().matches("(?i)accept.*|user-agent"))
-                .flatMap((it) -> Stream.of(it.getValue().split("[ ;,\"]")))
-                .flatMap((it) -> Stream.concat(Stream.of(it), Stream.of(it.split("="))));
-            final URI uri = URI.create(url);
-            final Stream<String> ofUrl = Stream.of((uri.getRawPath() + "&" + uri.getRawQuery()).split("[/&]"))
-                .map((it) -> it.replaceFirst("^[^=]*=", ""))
-                .flatMap((it) -> Stream.of(it, URLDecoder.decode(it, UTF_8)));
-            return Stream.concat(ofHeaders, ofUrl).filter((it) -> it.length() >= SECRET_LENGTH_MIN)
-                .flatMap((it) -> Stream.of(it, it.replace("/", "\\/"), URLEncoder.encode(it, UTF_8)))
-                .sorted(Comparator.comparing(String::length).reversed())
-                .reduce(text, (left, secret) -> left.replace(secret, "***"));
         }
     }
 
@@ -88,20 +66,26 @@ record ListedHosts(Map<String, ListedHost> hosts, Function<String, Executor> thr
     {
         final Map<String, String> headers = new HashMap<>(host.headers);
         final boolean hasBody = request.method().startsWith("P");
+        final String type = request.type().isEmpty() ? "text/plain; charset=utf-8" : request.type();
+        final Charset named = HttpHeaders.charsetOf(type);
+        final boolean fits = named != null && named.canEncode() && named.newEncoder().canEncode(request.body());
         headers.put("Idempotency-Key", key);
         if (hasBody)
         {
-            headers.put("Content-Type", request.type().isEmpty() ? "text/plain; charset=utf-8" : request.type());
+            headers.put("Content-Type", fits ? type : HttpHeaders.inUtf8(type));
         }
         try
         {
             final HttpReply reply = HTTP.send(request.method(), host.urlOf(request.target()), headers,
-                hasBody ? request.body().getBytes(UTF_8) : null);
-            return new HostResponse(reply.status(), host.withoutSecrets(reply.text()), "");
+                hasBody ? request.body().getBytes(fits ? named : UTF_8) : null);
+            return new HostResponse(reply.status(),
+                new HostSecrets(host.url, host.headers).hiddenIn(reply.status(), reply.exactText()), "",
+                reply.retryAfterMs());
         }
-        catch (final HttpCaller.LongReply ex)
+        catch (final HttpCaller.UnusableBody ex)
         {
-            return new HostResponse(ex.status, "", "BODY_TOO_LARGE");
+            return new HostResponse(
+                ex.head.status(), "", ex.isTooLong ? "BODY_TOO_LARGE" : "BODY_UNREADABLE", ex.head.retryAfterMs());
         }
         catch (final IOException ex)
         {

@@ -7,7 +7,7 @@ import io.muster.node.machine.SecretFile;
 import io.muster.node.settings.Settings;
 import io.muster.node.text.JsonFile;
 import io.muster.node.text.TextFile;
-import io.muster.world.account.ServiceRequests;
+import io.muster.node.text.WebUrls;
 import io.muster.world.purchase.AppleStore;
 import io.muster.world.purchase.GoogleStore;
 import io.muster.world.purchase.PretendedStore;
@@ -31,6 +31,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The settings for the hosts and the stores, and the reader of their file. */
@@ -40,6 +41,9 @@ public final class OutsideSettings
     /** The threads of one host or store, and the requests that wait for them. A further request is made later. */
     private static final int THREADS_MAX = 16;
     private static final int WAITING_MAX = 4_096;
+    /** The spellings of settings and shells, and of Windows. */
+    private static final Pattern VARIABLE =
+        Pattern.compile("\\$\\{[^}]+}|(^|[ =/])(\\$[A-Z_][A-Z\\d_]{2,}|%[A-Z_]{3,}%)($|[ &/\\\\])");
 
     private final Map<String, Executor> pools = new ConcurrentHashMap<>();
     private final String path;
@@ -63,6 +67,8 @@ public final class OutsideSettings
     {
         final JsonFile file = new JsonFile(path, path.isEmpty() ? "{}" : SecretFile.text(SETTING, Path.of(path)));
         final Contents contents = file.as(Contents.class);
+        file.values().forEach((it) -> require(file, it.pointer(), !VARIABLE.matcher(it.text()).find(),
+            "a variable of the environment is not replaced in this file; write its value"));
         final Map<String, ListedHosts.ListedHost> hosts = Objects.requireNonNullElse(contents.hosts, Map.of());
         hosts.forEach((name, host) -> check(file, name, host));
         final Map<StoreName, Seller> sellers = new HashMap<>();
@@ -131,7 +137,7 @@ public final class OutsideSettings
         final JsonNode account =
             new JsonFile(app.keyFile(), SecretFile.text(SETTING, beside(app.keyFile()))).as(JsonNode.class);
         requireSecure(file, "/google", app.url());
-        require(file, "/google/keyFile", ServiceRequests.isSecure(account.path("token_uri").asText()),
+        require(file, "/google/keyFile", WebUrls.secureFaultOf(account.path("token_uri").asText()).isEmpty(),
             "the file is not the key of a service account in JSON");
         return new GoogleStore(app, account, contents.acceptsSandbox, clock);
     }
@@ -143,8 +149,9 @@ public final class OutsideSettings
 
     private static void requireSecure(final JsonFile file, final String place, final String url)
     {
-        require(file, place, url != null && !url.contains("#") && ServiceRequests.isSecure(url),
-            "the url" + ServiceRequests.URL_RULE);
+        final String fault = WebUrls.secureFaultOf(Objects.requireNonNullElse(url, ""));
+        require(file, place, fault.isEmpty(), "the url " + fault);
+        require(file, place, !url.contains("#"), "the url must not have a #; write %23 for that character");
     }
 
     private static void require(final JsonFile file, final String place, final boolean holds, final String rule)

@@ -20,8 +20,10 @@ record WebRequests(ServiceParts parts)
     /** The pauses between the attempts triple from one second on, up to the longest. */
     private static final int ATTEMPTS_MAX = 8;
     private static final long PAUSE_MS_MAX = TimeUnit.MINUTES.toMillis(10);
+    /** If a host asks for a longer wait, its reply is the last. */
+    private static final long RETRY_AFTER_MS_MAX = TimeUnit.DAYS.toMillis(1);
     /** An attempt must begin within the first time, so that it has ended within the second. */
-    private static final long BEGIN_MS = 25_000;
+    private static final long BEGIN_MS = 20_000;
     private static final long LEASE_MS = 45_000;
     private static final int RUN_BYTES_MAX = 60_000;
 
@@ -72,13 +74,14 @@ record WebRequests(ServiceParts parts)
     {
         final int status = response.status();
         final Task task = work.task();
-        if ((status == 0 || status == 408 || status == 429 || status >= 500) && sent.attempts + 1 < ATTEMPTS_MAX)
+        if ((status == 0 || status == 408 || status == 429 || status >= 500) && sent.attempts + 1 < ATTEMPTS_MAX &&
+            response.retryAfterMs() <= RETRY_AFTER_MS_MAX)
         {
+            final long pauseMs = Math.min(PAUSE_MS_MAX, 1_000 * (long)Math.pow(3, sent.attempts));
             final Outgoing next =
                 new Outgoing(sent.method, sent.target, sent.type, sent.body, sent.value, sent.attempts + 1);
             return parts.commit(owner, Books.delete(work.document()), work.put(
-                task.renewed(Task.textOf(next)),
-                parts.nowMs() + Math.min(PAUSE_MS_MAX, 1_000 * (long)Math.pow(3, sent.attempts))));
+                task.renewed(Task.textOf(next)), parts.nowMs() + Math.max(pauseMs, response.retryAfterMs())));
         }
         final Task whole = runOf(task, sent, response);
         return parts.inboxes.add(owner, Task.bytesOf(whole).length <= RUN_BYTES_MAX ?

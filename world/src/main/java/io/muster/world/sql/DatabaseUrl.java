@@ -1,5 +1,6 @@
 package io.muster.world.sql;
 
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.nio.file.Path;
@@ -75,8 +76,9 @@ public final class DatabaseUrl
         {
             return given;
         }
-        // A plus sign stands for a space only in a parameter.
-        final String user = parts.group(1) == null ? null : "user=" + parts.group(1).replace("+", "%2B");
+        // Only in a parameter does a plus sign stand for a space, and an ampersand for the end.
+        final String user =
+            parts.group(1) == null ? null : "user=" + parts.group(1).replace("+", "%2B").replace("&", "%26");
         final String query = Stream.of(user, parts.group(3)).filter(Objects::nonNull).collect(Collectors.joining("&"));
         return "postgresql://" + parts.group(2) + (user == null && parts.group(3) == null ? "" : "?" + query);
     }

@@ -3,11 +3,11 @@ package io.muster.world.stream;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.SecretFile;
 import io.muster.node.settings.Settings;
+import io.muster.node.text.WebUrls;
 import io.muster.node.time.SettledClock;
 import org.agrona.concurrent.EpochClock;
 
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,27 +64,12 @@ public final class StreamSettings
     private static URI urlOf(final Settings settings, final String name, final String sentence)
     {
         final String text = settings.text(name, "", sentence);
-        if (!text.isEmpty() && !isWebUrl(text))
+        if (!text.isEmpty() && !WebUrls.faultOf(text).isEmpty())
         {
-            throw ErrorCode.SETTING_MALFORMED.exception(
-                name + " must be http://HOST/PATH or https://HOST/PATH, without a user and a password");
+            throw ErrorCode.SETTING_MALFORMED.exception(name + " " + WebUrls.faultOf(text));
         }
 
         return text.isEmpty() ? null : URI.create(text);
-    }
-
-    private static boolean isWebUrl(final String text)
-    {
-        try
-        {
-            final URI url = new URI(text);
-            return text.matches("https?://.*") && url.getHost() != null && url.getUserInfo() == null &&
-                url.getPort() <= Character.MAX_VALUE;
-        }
-        catch (final URISyntaxException ex)
-        {
-            return false;
-        }
     }
 
     /**

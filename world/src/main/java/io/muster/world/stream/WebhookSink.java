@@ -2,6 +2,7 @@ package io.muster.world.stream;
 
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.HttpCaller;
+import io.muster.node.status.RetryGate;
 import org.agrona.concurrent.EpochClock;
 
 import java.io.IOException;
@@ -31,6 +32,7 @@ final class WebhookSink implements EventSink
     private final URI url;
     private final List<SecretKeySpec> keys;
     private final EpochClock clock;
+    private final RetryGate gate;
 
     /** Falls when the receiver refuses a body as too large. A single event is sent whatever its size. */
     private int bodyBytesMax;
@@ -44,6 +46,7 @@ final class WebhookSink implements EventSink
         this.bodyBytesMax = bodyBytesMax;
         this.url = url;
         this.clock = clock;
+        gate = new RetryGate(clock);
         keys = secrets.stream().filter((line) -> !line.isEmpty()).map(WebhookSink::keyOf).toList();
         if (keys.isEmpty())
         {
@@ -128,12 +131,13 @@ final class WebhookSink implements EventSink
     /** Returns the status of the reply. The id follows from the body, so a repeat has the same id on every node. */
     private int post(final byte[] body) throws IOException
     {
+        gate.pass();
         final String id = UUID.nameUUIDFromBytes(body).toString();
         final String timestamp = Long.toString(TimeUnit.MILLISECONDS.toSeconds(clock.time()));
         final String signatures =
             keys.stream().map((key) -> sign(key, id + "." + timestamp + ".", body)).collect(Collectors.joining(" "));
-        return HTTP.send(url.toString(), Map.of("Content-Type", "application/cloudevents-batch+json",
-            "webhook-id", id, "webhook-timestamp", timestamp, "webhook-signature", signatures), body).status();
+        return gate.note(HTTP.deliver(url.toString(), Map.of("Content-Type", "application/cloudevents-batch+json",
+            "webhook-id", id, "webhook-timestamp", timestamp, "webhook-signature", signatures), body)).status();
     }
 
     private static String sign(final SecretKeySpec key, final String prefix, final byte[] body)

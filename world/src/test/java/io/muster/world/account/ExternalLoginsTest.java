@@ -24,6 +24,7 @@ import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.WebUrls;
 import io.muster.world.link.Outbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -308,8 +309,8 @@ class ExternalLoginsTest
             assertEquals(ErrorCode.ISSUER_KEY_UNUSABLE, assertThrows(CodedException.class,
                 () -> startWithIssuer("studio", "issuer", url, setting, tooShort)).error());
         }
-        assertFalse(ServiceRequests.isSecure("http://issuer.invalid/keys"));
-        assertFalse(ServiceRequests.isSecure("http://127.0.0.1.invalid/keys"));
+        assertFalse(WebUrls.secureFaultOf("http://issuer.invalid/keys").isEmpty());
+        assertFalse(WebUrls.secureFaultOf("http://127.0.0.1.invalid/keys").isEmpty());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.muster.world.mail;
 
 import io.muster.node.Await;
+import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -33,6 +35,13 @@ class SmtpClientTest
     void close()
     {
         CloseHelper.closeAll(client, server);
+    }
+
+    @Test
+    void shouldLogInWithTheDecodedUserOfTheUrl()
+    {
+        assertEquals("games+mail@example.com", new MailSettings(Settings.of(null, Map.of("mail.from", ADA,
+            "mail.url", "smtp://games%2Bmail%40example.com@localhost", "mail.passwordFile", "unread"))).server.user());
     }
 
     @Test

@@ -23,6 +23,7 @@ class PostgresServerTest
     @ParameterizedTest
     @CsvSource({
         "postgres://db/game?user=ada, postgresql://db/game?user=ada",
+        "postgres://r&d@db/game, postgresql://db/game?user=r%26d",
         "postgres://a+b%40c@db:6543/game?sslmode=require, postgresql://db:6543/game?user=a%2Bb%40c&sslmode=require",
         "jdbc:postgresql://ada@[::1]/game, postgresql://[::1]/game?user=ada" })
     void shouldReadTheUrlsOfHostingServices(final String given, final String read)

@@ -28,6 +28,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -122,6 +123,35 @@ class ShippingTest
         assertTrue(received.get(2).endsWith(".9.[{},{}]"), received::toString);
         assertEquals("v1," + Base64.getEncoder().encodeToString(mac.doFinal(received.get(2).getBytes(UTF_8))),
             received.get(3));
+    }
+
+    @Test
+    void shouldSendNothingBeforeTheTimeThatTheWebhookNames() throws Exception
+    {
+        final AtomicLong nowMs = new AtomicLong();
+        final List<Long> timesMs = new CopyOnWriteArrayList<>();
+        final HttpServer server = serve((exchange) ->
+        {
+            timesMs.add(nowMs.get());
+            exchange.getResponseHeaders().add("Retry-After", timesMs.size() == 1 ? "20" : "999999");
+            exchange.sendResponseHeaders(429, -1);
+            exchange.close();
+        });
+        try
+        {
+            final EventSink sink = new WebhookSink(URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
+                List.of(Base64.getEncoder().encodeToString(SECRET)), 1 << 20, nowMs::get);
+            for (; nowMs.get() < 4_000_000; nowMs.addAndGet(5_000))
+            {
+                assertThrows(IOException.class, () -> sink.send(List.of("{}")));
+            }
+        }
+        finally
+        {
+            server.stop(0);
+        }
+
+        assertEquals(List.of(0L, 20_000L, 3_620_000L), timesMs);
     }
 
     @Test
