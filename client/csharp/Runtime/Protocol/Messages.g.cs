@@ -452,6 +452,7 @@ namespace Muster.Protocol
         RegionCut = 530,
         ReceiptInvalid = 540,
         ReceiptUnchecked = 541,
+        ReceiptRefunded = 542,
     }
 
     public enum ResetStep
@@ -5926,8 +5927,9 @@ namespace Muster.Protocol
             RefusalCode.EmailNone => "The account has no e-mail address to which mail can be sent",
             RefusalCode.Overloaded => "The server is at its limit; retry in five seconds",
             RefusalCode.RegionCut => "This region is cut off from the rest of the cluster; retry later, or log in at another region",
-            RefusalCode.ReceiptInvalid => "The store has no such purchase for this app and account, or has refunded it",
+            RefusalCode.ReceiptInvalid => "The store has no such purchase for this app and account, or it is a subscription",
             RefusalCode.ReceiptUnchecked => "The store cannot confirm the purchase now; keep the receipt and redeem it later",
+            RefusalCode.ReceiptRefunded => "The store has refunded or cancelled the purchase; finish it",
             _ => code.ToString(),
         };
     }

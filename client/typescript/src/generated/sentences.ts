@@ -271,6 +271,7 @@ export const SENTENCES: Partial<Record<Code, string>> = {
     EMAIL_NONE: "The account has no e-mail address to which mail can be sent",
     OVERLOADED: "The server is at its limit; retry in five seconds",
     REGION_CUT: "This region is cut off from the rest of the cluster; retry later, or log in at another region",
-    RECEIPT_INVALID: "The store has no such purchase for this app and account, or has refunded it",
+    RECEIPT_INVALID: "The store has no such purchase for this app and account, or it is a subscription",
     RECEIPT_UNCHECKED: "The store cannot confirm the purchase now; keep the receipt and redeem it later",
+    RECEIPT_REFUNDED: "The store has refunded or cancelled the purchase; finish it",
 };

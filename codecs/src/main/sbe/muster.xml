@@ -951,8 +951,9 @@
             <validValue name="EMAIL_NONE" sinceVersion="6" description="The account has no e-mail address to which mail can be sent">514<?client class="final"?></validValue>
             <validValue name="OVERLOADED" sinceVersion="6" description="The server is at its limit; retry in five seconds">520<?client class="final" marks="overload"?></validValue>
             <validValue name="REGION_CUT" sinceVersion="7" description="This region is cut off from the rest of the cluster; retry later, or log in at another region">530<?client class="temporary"?></validValue>
-            <validValue name="RECEIPT_INVALID" sinceVersion="7" description="The store has no such purchase for this app and account, or has refunded it">540<?client class="final"?></validValue>
+            <validValue name="RECEIPT_INVALID" sinceVersion="7" description="The store has no such purchase for this app and account, or it is a subscription">540<?client class="final"?></validValue>
             <validValue name="RECEIPT_UNCHECKED" sinceVersion="7" description="The store cannot confirm the purchase now; keep the receipt and redeem it later">541<?client class="final"?></validValue>
+            <validValue name="RECEIPT_REFUNDED" sinceVersion="8" description="The store has refunded or cancelled the purchase; finish it">542<?client class="final"?></validValue>
         </enum>
         <enum name="VersionState" encodingType="uint8" description="The place of a version of the games in its life">
             <validValue name="JAR" description="A jar of game.jars, which was never deployed">0</validValue>
