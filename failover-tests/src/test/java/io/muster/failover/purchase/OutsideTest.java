@@ -8,6 +8,8 @@ import io.muster.world.outside.Hosts.HostResponse;
 import io.muster.world.outside.Outside;
 import io.muster.world.outside.OutsideSettings;
 import io.muster.world.purchase.InvalidReceipt;
+import io.muster.world.purchase.InvalidReceipt.Finding;
+import io.muster.world.purchase.Sale;
 import io.muster.world.purchase.Seller;
 import io.muster.world.purchase.Sellers;
 import io.muster.world.purchase.StoreName;
@@ -26,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -118,6 +121,94 @@ class OutsideTest
     }
 
     @Test
+    void shouldRefuseASubscriptionAndTellARefundFromAnUnknownTransaction() throws Exception
+    {
+        final Sellers sellers = open(standIns.write(folder, false)).sellers();
+        standIns.sellAtApple("Production", "1").put("type", "Auto-Renewable Subscription");
+        standIns.sellAtApple("Production", "2").put("revocationDate", 1).put("revocationPercentage", 100_000);
+
+        assertEquals(List.of(Finding.UNWANTED, Finding.REFUNDED, Finding.UNKNOWN), Stream.of("1", "2", "3")
+            .map((id) -> sellers.verify(StoreName.APPLE, id).handle((sale, error) -> error.getCause()).join())
+            .map((it) -> ((InvalidReceipt)it).finding).toList());
+    }
+
+    @Test
+    void shouldWarnOnceIfAStoreKnowsNoneOfSeveralReceipts() throws Exception
+    {
+        final Outside outside = open(standIns.write(folder, false));
+        standIns.sellAtApple("Production", "1");
+        verdicts(outside, StoreName.APPLE, "2 3 1 4 4 4 5");
+        assertEquals(List.of(), warnings);
+
+        verdicts(outside, StoreName.APPLE, "6 7");
+
+        assertTrue(warnings.size() == 1 && warnings.get(0).contains("bundleId"), warnings::toString);
+    }
+
+    @Test
+    void shouldReadPartialRefunds() throws Exception
+    {
+        final Outside outside = open(standIns.write(folder, false));
+        standIns.sellAtApple("Production", "1").put("revocationDate", 1).put("revocationPercentage", 40_000);
+        standIns.refunded.addAll(List.of("1", StandIns.IN_PART));
+        final List<Seller.Refund> refunds = new ArrayList<>();
+
+        outside.sellers().stores().forEach((store) -> outside.sellers().ask(store, (it) ->
+        {
+            it.addRefunds(0, refunds);
+            return true;
+        }).join());
+
+        assertEquals(List.of("40000 0", "0 0", "0 2"),
+            refunds.stream().map((it) -> it.share() + " " + it.items()).toList());
+        assertEquals(List.of("1 2 gems"), verdicts(outside, StoreName.APPLE, "1"));
+    }
+
+    @Test
+    void shouldReadEachProductOfABundleAndRefundItsOrder() throws Exception
+    {
+        final Sellers sellers = open(standIns.write(folder, false)).sellers();
+        standIns.sellAtGoogle("a", "PURCHASED").withArray("productLineItem").addObject().put("productId", "sword");
+        final Sale sword = sellers.verify(StoreName.GOOGLE, "a").join().further().getFirst();
+        assertEquals("GPA.a/sword 1 sword", sword.id() + " " + sword.quantity() + " " + sword.productId());
+        assertFalse(sellers.ask(StoreName.GOOGLE, (it) -> it.isRefunded(sword)).join());
+
+        assertTrue(sellers.ask(StoreName.GOOGLE, (it) ->
+        {
+            it.refund(sword);
+            return it.isRefunded(sword);
+        }).join());
+        assertEquals("POST orders/GPA.a:refund?revoke=true", standIns.received.get(1));
+    }
+
+    @Test
+    void shouldObeyTheRetryAfterOfAStoreAndPassOnThatOfAHost() throws Exception
+    {
+        final Outside outside = open(standIns.write(folder, false));
+        standIns.sellAtApple("Production", "1");
+        standIns.isAway = true;
+        standIns.retryAfter = "3600";
+        assertEquals(List.of("later"), verdicts(outside, StoreName.APPLE, "1"));
+        assertEquals(new HostResponse(503, "503", "", 3_600_000),
+            outside.hosts().send("crm", new HostRequest("GET", "", "", ""), "1", Long.MAX_VALUE).join());
+
+        standIns.isAway = false;
+
+        assertEquals(List.of("later"), verdicts(outside, StoreName.APPLE, "1"));
+    }
+
+    @Test
+    void shouldSendABodyInTheCharsetThatItsTypeNamesOrNameUtf8() throws Exception
+    {
+        final Hosts hosts = open(standIns.write(folder, false)).hosts();
+
+        Stream.of("ü", "€").forEach((it) -> hosts
+            .send("crm", new HostRequest("PUT", "", "text/plain; charset=latin1", it), "1", Long.MAX_VALUE).join());
+
+        assertEquals(List.of("ü", "€"), standIns.received.stream().map((it) -> it.split(" ")[4]).toList());
+    }
+
+    @Test
     void shouldFollowNoRedirectAndKeepTheSecretOutOfTheResponse() throws Exception
     {
         final Hosts hosts = open(standIns.write(folder, false)).hosts();
@@ -133,6 +224,9 @@ class OutsideTest
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "{'hosts': {'crm': {'url': 'http://example.com/hidden'}}} | hosts.crm: the url must be a URL with https",
+        "{'hosts': {'crm': {'url': 'https://a:hidden@a.example'}}} | hosts.crm: the url must not have a user",
+        "{'hosts': {'a': {'headers': {'B': 'hidden ${HOME}'}}}}   | hosts.a.headers.B: a variable",
+        "{'google': {'keyFile': '$HOME/hidden.json'}}             | google.keyFile: a variable",
         "{'hosts': {'CRM': {'url': 'https://example.com'}}}       | hosts.CRM: a name has",
         "{'hosts': {'crm': null}}                                 | hosts.crm: the url",
         "{'host': {}}                                             | there is no such key",
@@ -155,7 +249,7 @@ class OutsideTest
 
     private static List<String> verdicts(final Outside outside, final StoreName store, final String proofs)
     {
-        return Stream.of(proofs.split(" ")).map((proof) -> outside.sellers().ask(store, (it) -> it.verify(proof))
+        return Stream.of(proofs.split(" ")).map((proof) -> outside.sellers().verify(store, proof)
             .handle((sale, error) -> error != null ?
             error.getCause() instanceof InvalidReceipt invalid ? invalid.getMessage() : "later" :
             sale.id() + " " + sale.quantity() + " " + sale.productId() + (sale.isSandbox() ? " in the sandbox" : ""))

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -66,8 +67,17 @@ class PurchasesIT
                 assertEquals(2, stores.received.stream()
                     .filter((it) -> it.startsWith("PUT /crm/sales/%40evil.example%2F%3F%23 ")).count());
 
+                stores.sellAtGoogle("b", "PENDING");
+                assertEquals("RECEIPT_UNCHECKED", redeem(players, 0, "GOOGLE", "b"));
+                stores.sellAtApple("Production", "1").put("revocationDate", 1).put("revocationPercentage", 100_000);
+                assertEquals("RECEIPT_REFUNDED", redeem(players, 0, "APPLE", "1"));
+
+                stores.sellAtGoogle("b", "PURCHASED").putArray("productLineItem")
+                    .addPOJO(Map.of("productId", "sword")).addPOJO(Map.of("productId", "shield"));
                 stores.refunded.addAll(List.of("1", "a"));
                 awaitBalance(players, "debt.gems", 250);
+                awaitBalance(players, "sword", 100);
+                awaitBalance(players, "shield", 100);
             }
         }
     }

@@ -7,6 +7,7 @@ import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.muster.node.status.HttpHeaders;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,6 +21,7 @@ import java.security.interfaces.RSAPublicKey;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -29,8 +31,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 final class StandIns implements AutoCloseable
 {
     static final String SECRET = "a-secret-of-the-studio";
+    /** The token of a purchase of which Google refunds two items. */
+    static final String IN_PART = "in-part";
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String GOOGLE = "/google/androidpublisher/v3/applications/com.example.game/purchases/";
+    private static final String GOOGLE = "/google/androidpublisher/v3/applications/com.example.game/";
 
     /** By path, what a store knows. Apple's transactions are signed when they are read. */
     final Map<String, ObjectNode> known = new ConcurrentHashMap<>();
@@ -39,6 +43,8 @@ final class StandIns implements AutoCloseable
     final List<String> refunded = new CopyOnWriteArrayList<>();
     volatile AppleChain chain = new AppleChain(AppleChain.OF_STORE);
     volatile boolean isAway;
+    /** A header of each reply, or null. */
+    volatile String retryAfter;
 
     private final KeyPair appleKey = AppleChain.newKey("EC");
     private final KeyPair googleKey = AppleChain.newKey("RSA");
@@ -94,7 +100,7 @@ final class StandIns implements AutoCloseable
         purchase.putObject("purchaseStateContext").put("purchaseState", state);
         purchase.putArray("productLineItem").addObject().put("productId", "gems").putObject("productOfferDetails")
             .put("quantity", 3);
-        known.put(GOOGLE + "productsv2/tokens/" + token, purchase);
+        known.put(GOOGLE + "purchases/productsv2/tokens/" + token, purchase);
         return purchase;
     }
 
@@ -102,12 +108,14 @@ final class StandIns implements AutoCloseable
     {
         try (exchange)
         {
-            final String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+            final String body = new String(exchange.getRequestBody().readAllBytes(),
+                HttpHeaders.charsetOf(String.valueOf(exchange.getRequestHeaders().getFirst("Content-Type"))));
             final String path = exchange.getRequestURI().getRawPath();
             final String token = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
             final Object reply = isAway ? 503 : path.startsWith("/crm") ? serveStudio(exchange, token, body) :
                 path.equals("/token") || path.startsWith(GOOGLE) ? serveGoogle(exchange, token, body) :
                 serveApple(path, SignedJWT.parse(token.substring("Bearer ".length())), body);
+            Optional.ofNullable(retryAfter).ifPresent((it) -> exchange.getResponseHeaders().add("Retry-After", it));
             exchange.sendResponseHeaders(reply instanceof Integer status ? status : 200, 0);
             exchange.getResponseBody().write(reply.toString().getBytes(UTF_8));
         }
@@ -137,17 +145,28 @@ final class StandIns implements AutoCloseable
                 .verify(new RSASSAVerifier((RSAPublicKey)googleKey.getPublic())) ?
                 JSON.createObjectNode().put("access_token", "granted").put("expires_in", 3_600) : 400;
         }
+        if (token.equals("Bearer granted") && path.contains("/orders/"))
+        {
+            final String order = exchange.getRequestURI().toString().substring(GOOGLE.length());
+            received.add(exchange.getRequestMethod() + " " + order);
+            return JSON.createObjectNode().put("state",
+                received.contains("POST " + order + ":refund?revoke=true") ? "REFUNDED" : "PROCESSED");
+        }
         if (!token.equals("Bearer granted") || !path.endsWith("voidedpurchases"))
         {
             return token.equals("Bearer granted") ? lookUp(path, ":acknowledge") : 401;
         }
         final String query = exchange.getRequestURI().getQuery();
-        final int index = query.startsWith("token=") ? Integer.parseInt(query.substring("token=".length())) : 0;
+        final int index = query.startsWith("token=") ? Integer.parseInt(query.split("[=&]")[1]) : 0;
         final ObjectNode page = JSON.createObjectNode();
         if (index < refunded.size())
         {
-            page.putArray("voidedPurchases").addObject().put("purchaseToken", refunded.get(index))
-                .put("voidedTimeMillis", "1800000000000");
+            final ObjectNode entry = page.putArray("voidedPurchases").addObject()
+                .put("purchaseToken", refunded.get(index)).put("voidedTimeMillis", "1800000000000");
+            if (refunded.get(index).equals(IN_PART) && query.contains("includeQuantityBasedPartialRefund=true"))
+            {
+                entry.put("voidedQuantity", 2);
+            }
             page.putObject("tokenPagination").put("nextPageToken", Integer.toString(index + 1));
         }
         return page;

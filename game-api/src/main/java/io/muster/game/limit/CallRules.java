@@ -13,6 +13,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /** The rules for refused work, offers and held collections. A code is the name of a refusal, or NONE. */
 public final class CallRules
 {
+    /** In the argument of a purchase's hook, the member with the share of the items, unless that is 1. */
+    public static final String PURCHASE_SHARE = "share";
+
     private static final Set<String> AWAY = Set.of("STORE_AWAY", "SERVICES_AWAY", "RATE_LIMITED");
     private static final Set<String> OBSTACLES =
         Set.of("STORE_REJECTED", "DOCUMENT_IN_PLAY", "OWNER_FULL", "RECEIPT_UNCHECKED");

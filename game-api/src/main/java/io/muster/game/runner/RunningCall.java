@@ -8,6 +8,7 @@ import io.muster.game.GameEvent;
 import io.muster.game.GameRandom;
 import io.muster.game.NewInstance;
 import io.muster.game.Saved;
+import io.muster.game.limit.CallRules;
 import io.muster.game.purchase.Purchase;
 import io.muster.game.purchase.Receipt;
 import io.muster.game.runner.CallEffect.Verb;
@@ -204,7 +205,15 @@ public final class RunningCall implements Call
     @Override
     public void grant(final String asset, final long amount)
     {
-        change(asset, amountOf(amount, 0));
+        final double share = purchaseShare();
+        change(asset, share == 1 ? amountOf(amount, 0) : Math.round(amountOf(amount, 0) * share));
+    }
+
+    @Override
+    public double purchaseShare()
+    {
+        return CallRules.isOfMoney(input.trigger()) && Json.parse("", input.arguments()) instanceof Map<?, ?> it &&
+            it.get(CallRules.PURCHASE_SHARE) instanceof Number share ? share.doubleValue() : 1;
     }
 
     @Override

@@ -300,11 +300,22 @@ public interface Call
     /**
      * Verifies a receipt with its store, and passes the purchase to {@link Hook#PURCHASED}, once across all accounts.
      * The call is refused with {@code RECEIPT_INVALID}, with {@code RECEIPT_UNCHECKED} if the client must try again
-     * later, or with {@code KEY_CLAIMED} if the purchase has been redeemed.
+     * later, with {@code RECEIPT_REFUNDED}, or with {@code KEY_CLAIMED} if the purchase has been redeemed.
+     *
+     * @return the purchase; of a bundle, its first product.
      */
     default Purchase redeem(final Receipt receipt)
     {
         throw unsupported();
+    }
+
+    /**
+     * Returns the share of the items that the hook of a refund or of its reversal is about. It is below 1 only if the
+     * store has refunded a part of an item. Then {@link #grant} and {@link #takeBack} apply that share of an amount.
+     */
+    default double purchaseShare()
+    {
+        return 1;
     }
 
     /** Returns the text that binds a purchase to this account: Apple's app account token, Google's account id. */

@@ -23,7 +23,8 @@ public record WorkPages(WorkOperations work, AccountOperations accounts)
         pages.add("/services/failed_work", (it) -> await(work.failed(afterOf(it), limitOf(it))));
         pages.add("/accounts/work", (it) -> await(work.of(idOf(it), afterOf(it), limitOf(it))));
         pages.add("/accounts/retry_work", (it) -> change(it, work::retry, "its time has not come"));
-        pages.add("/accounts/cancel_work", (it) -> change(it, work::cancel, "it delivers what a call has applied"));
+        pages.add("/accounts/cancel_work", (it) -> change(it, work::cancel,
+            "it delivers what a call has applied, or a purchase that only Apple can refund; deploy a hook for that"));
     }
 
     private static long afterOf(final JsonNode request)

@@ -3,6 +3,8 @@ package io.muster.world.purchase;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.world.purchase.InvalidReceipt.Finding;
+import io.muster.world.purchase.StoreApi.Endpoint;
 import org.agrona.concurrent.EpochClock;
 
 import java.io.IOException;
@@ -26,6 +28,8 @@ public final class AppleStore implements Seller
     private final AppleSignatures signatures;
     private final boolean acceptsSandbox;
     private final EpochClock clock;
+    private final StoreApi production;
+    private final StoreApi sandbox;
 
     /** An entry of the operator's file. The URLs are null unless a test has a store of its own. */
     public record AppleApp(
@@ -47,6 +51,8 @@ public final class AppleStore implements Seller
         this.key = StoreApi.keyOf("EC", key);
         this.acceptsSandbox = acceptsSandbox;
         this.clock = clock;
+        production = new StoreApi(clock);
+        sandbox = new StoreApi(clock);
         signatures = new AppleSignatures(root);
     }
 
@@ -54,19 +60,32 @@ public final class AppleStore implements Seller
     @Override
     public Sale verify(final String proof) throws IOException
     {
-        InvalidReceipt.unless(proof.matches("[0-9]{1,32}"), "the proof is not the id of a transaction");
-        final HttpReply live = send(false, "transactions/" + proof, null);
-        final HttpReply tested =
-            StoreApi.isUnknown(live) || live.status() == 401 ? send(true, "transactions/" + proof, null) : live;
+        InvalidReceipt.unless(
+            proof.matches("[0-9]{1,32}"), Finding.UNWANTED, "the proof is not the id of a transaction");
+        final HttpReply live = send(Endpoint.PURCHASE, false, "transactions/" + proof, null);
+        final HttpReply tested = StoreApi.isUnknown(live) || live.status() == 401 ?
+            send(Endpoint.PURCHASE, true, "transactions/" + proof, null) : live;
         final HttpReply reply = tested.isOk() || acceptsSandbox && live.status() != 401 ? tested : live;
-        InvalidReceipt.unless(!StoreApi.isUnknown(reply), "the App Store has no such transaction");
+        InvalidReceipt.unless(!StoreApi.isUnknown(reply), Finding.UNKNOWN, "the App Store has no such transaction");
         final JsonNode it = signatures.open(StoreApi.jsonOf(reply).path("signedTransactionInfo").asText());
         final boolean isSandbox = !it.path("environment").asText().equals("Production");
-        InvalidReceipt.unless(it.path("bundleId").asText().equals(app.bundleId), "the purchase is of another app");
-        InvalidReceipt.unless(acceptsSandbox || !isSandbox, "the purchase is of the sandbox");
-        InvalidReceipt.unless(!it.hasNonNull("revocationDate"), "the purchase is refunded");
+        InvalidReceipt.unless(
+            it.path("bundleId").asText().equals(app.bundleId), Finding.UNKNOWN, "the purchase is of another app");
+        InvalidReceipt.unless(acceptsSandbox || !isSandbox, Finding.UNWANTED, "the purchase is of the sandbox");
+        // Each renewal and each restoration of a subscription is a transaction of its own.
+        InvalidReceipt.unless(!it.path("type").asText().equals("Auto-Renewable Subscription"), Finding.UNWANTED,
+            "the purchase is a subscription");
+        InvalidReceipt.unless(
+            !it.hasNonNull("revocationDate") || shareOf(it) > 0, Finding.REFUNDED, "the purchase is refunded");
         return new Sale(StoreName.APPLE, idOf(it), it.path("productId").asText(), it.path("quantity").asInt(1),
-            isSandbox, keyOf(it), proof, it.path("appAccountToken").asText(""));
+            isSandbox, keyOf(it), proof, it.path("appAccountToken").asText(""), null);
+    }
+
+    /** Returns the refunded share of a transaction if that is a part of its price, or 0. */
+    private static int shareOf(final JsonNode transaction)
+    {
+        final int share = transaction.path("revocationPercentage").asInt();
+        return share > 0 && share < Refund.WHOLE ? share : 0;
     }
 
     /** Each restoration of a lasting product may be a transaction of its own. */
@@ -84,7 +103,8 @@ public final class AppleStore implements Seller
     @Override
     public void acknowledge(final Sale sale) throws IOException
     {
-        final HttpReply reply = send(sale.isSandbox(), "transactions/" + sale.proof() + "/finish", "");
+        final HttpReply reply =
+            send(Endpoint.ACKNOWLEDGEMENT, sale.isSandbox(), "transactions/" + sale.proof() + "/finish", "");
         if (!StoreApi.isUnknown(reply))
         {
             StoreApi.jsonOf(reply);
@@ -130,8 +150,8 @@ public final class AppleStore implements Seller
 
     private Refund refundOf(final JsonNode notice, final String type) throws IOException
     {
-        return new Refund(keyOf(signatures.open(notice.at("/data/signedTransactionInfo").asText())),
-            notice.path("signedDate").asLong(), type.equals(REVERSED));
+        final JsonNode it = signatures.open(notice.at("/data/signedTransactionInfo").asText());
+        return new Refund(keyOf(it), notice.path("signedDate").asLong(), type.equals(REVERSED), shareOf(it), 0);
     }
 
     private void addNotices(final boolean isSandbox, final String type, final long sinceMs, final List<String> notices)
@@ -142,7 +162,7 @@ public final class AppleStore implements Seller
             .put("notificationType", type).toString();
         for (String query = ""; query != null;)
         {
-            final HttpReply reply = send(isSandbox, "notifications/history" + query, search);
+            final HttpReply reply = send(Endpoint.REFUNDS, isSandbox, "notifications/history" + query, search);
             // The app is not released yet. A wrong key fails in the sandbox too.
             if (reply.status() == 401 && acceptsSandbox && !isSandbox)
             {
@@ -155,9 +175,11 @@ public final class AppleStore implements Seller
         }
     }
 
-    private HttpReply send(final boolean isSandbox, final String path, final String body) throws IOException
+    private HttpReply send(final Endpoint endpoint, final boolean isSandbox, final String path, final String body)
+        throws IOException
     {
-        return StoreApi.send((isSandbox ? app.sandboxUrl : app.url) + "/inApps/v1/" + path,
+        return (isSandbox ? sandbox : production).send(endpoint,
+            (isSandbox ? app.sandboxUrl : app.url) + "/inApps/v1/" + path,
             StoreApi.tokenOf(key, app.keyId, new JWTClaimsSet.Builder().issuer(app.issuerId)
             .audience("appstoreconnect-v1").claim("bid", app.bundleId), clock.time()), body);
     }

@@ -3,11 +3,15 @@ package io.muster.world.purchase;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.world.purchase.InvalidReceipt.Finding;
+import io.muster.world.purchase.StoreApi.Endpoint;
 import org.agrona.concurrent.EpochClock;
 
 import java.io.IOException;
 import java.security.PrivateKey;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +29,7 @@ public final class GoogleStore implements Seller
     private final PrivateKey key;
     private final boolean acceptsSandbox;
     private final EpochClock clock;
+    private final StoreApi api;
     private String token;
     private long tokenEndMs;
 
@@ -48,6 +53,7 @@ public final class GoogleStore implements Seller
         this.account = account;
         this.acceptsSandbox = acceptsSandbox;
         this.clock = clock;
+        api = new StoreApi(clock);
         key = StoreApi.keyOf("RSA", account.path("private_key").asText());
     }
 
@@ -55,37 +61,35 @@ public final class GoogleStore implements Seller
     @Override
     public Sale verify(final String proof) throws IOException
     {
-        InvalidReceipt.unless(proof.matches("\\w[\\w.-]*"), "the proof is not a purchase token");
-        final HttpReply reply = send("productsv2/tokens/" + proof, null);
+        InvalidReceipt.unless(proof.matches("\\w[\\w.-]*"), Finding.UNWANTED, "the proof is not a purchase token");
+        final HttpReply reply = send(Endpoint.PURCHASE, "purchases/productsv2/tokens/" + proof, null);
         // The same status tells of a wrong packageName, which must not make a client drop its receipt.
         InvalidReceipt.unless(!StoreApi.isUnknown(reply) || reply.text().contains("applicationNotFound"),
-            "Google Play has no such purchase");
+            Finding.UNKNOWN, "Google Play has no such purchase");
         final JsonNode it = StoreApi.jsonOf(reply);
         final String state = it.at("/purchaseStateContext/purchaseState").asText();
-        final JsonNode items = it.path("productLineItem");
-        InvalidReceipt.unless(!state.equals("CANCELLED"), "the purchase is cancelled or refunded");
-        InvalidReceipt.unless(acceptsSandbox || !it.has("testPurchaseContext"), "the purchase is of the sandbox");
-        InvalidReceipt.unless(items.size() == 1, "a purchase must have one product");
+        final boolean isSandbox = it.has("testPurchaseContext");
+        final Map<String, Integer> products = new LinkedHashMap<>();
+        it.path("productLineItem").forEach((item) -> products.merge(
+            item.path("productId").asText(), item.at("/productOfferDetails/quantity").asInt(1), Integer::sum));
+        InvalidReceipt.unless(!state.equals("CANCELLED"), Finding.REFUNDED, "the purchase is cancelled or refunded");
+        InvalidReceipt.unless(acceptsSandbox || !isSandbox, Finding.UNWANTED, "the purchase is of the sandbox");
+        InvalidReceipt.unless(!products.isEmpty(), Finding.UNWANTED, "the purchase has no product");
+        final String first = products.keySet().iterator().next();
+        final Sale sale = new Sale(StoreName.GOOGLE, it.path("orderId").asText(idWithoutOrder(proof)), first,
+            products.remove(first), isSandbox, keyOf(proof), proof, it.path("obfuscatedExternalAccountId").asText(""),
+            products);
         if (!state.equals("PURCHASED"))
         {
-            throw new PendingPayment();
+            throw new PendingPayment(sale);
         }
-        // A purchase with a promotional code has no order.
-        final String id = it.path("orderId").asText(UUID.nameUUIDFromBytes(proof.getBytes(UTF_8)).toString());
-        return new Sale(StoreName.GOOGLE, id, items.at("/0/productId").asText(),
-            items.at("/0/productOfferDetails/quantity").asInt(1), it.has("testPurchaseContext"), keyOf(proof), proof,
-            it.path("obfuscatedExternalAccountId").asText(""));
+        return sale;
     }
 
-    /** The player has chosen to pay later, such as in cash. The store itself works. */
-    static final class PendingPayment extends IOException
+    /** A purchase with a promotional code has no order. */
+    private static String idWithoutOrder(final String proof)
     {
-        private static final long serialVersionUID = 1;
-
-        PendingPayment()
-        {
-            super("the payment is pending");
-        }
+        return UUID.nameUUIDFromBytes(proof.getBytes(UTF_8)).toString();
     }
 
     private static String keyOf(final String purchaseToken)
@@ -97,12 +101,44 @@ public final class GoogleStore implements Seller
     @Override
     public void acknowledge(final Sale sale) throws IOException
     {
-        final HttpReply reply =
-            send("products/" + StoreApi.encoded(sale.productId()) + "/tokens/" + sale.proof() + ":acknowledge", "{}");
+        final HttpReply reply = send(Endpoint.ACKNOWLEDGEMENT, "purchases/products/" +
+            StoreApi.encoded(sale.productId()) + "/tokens/" + sale.proof() + ":acknowledge", "{}");
         if (!StoreApi.isUnknown(reply))
         {
             StoreApi.jsonOf(reply);
         }
+    }
+
+    /** The order is revoked too, so the other products of a bundle are listed as refunded. */
+    @Override
+    public void refund(final Sale sale) throws IOException
+    {
+        if (hasOrder(sale))
+        {
+            final HttpReply reply = send(Endpoint.ORDER, orderOf(sale) + ":refund?revoke=true", "");
+            if (!StoreApi.isUnknown(reply) || !isRefunded(sale))
+            {
+                StoreApi.jsonOf(reply);
+            }
+        }
+    }
+
+    @Override
+    public boolean isRefunded(final Sale sale) throws IOException
+    {
+        final HttpReply reply = hasOrder(sale) ? send(Endpoint.ORDER, orderOf(sale), null) : null;
+        return reply != null && !StoreApi.isUnknown(reply) &&
+            StoreApi.jsonOf(reply).path("state").asText().matches("REFUNDED|PENDING_REFUND");
+    }
+
+    private static boolean hasOrder(final Sale sale)
+    {
+        return !sale.id().startsWith(idWithoutOrder(sale.proof()));
+    }
+
+    private static String orderOf(final Sale sale)
+    {
+        return "orders/" + StoreApi.encoded(sale.id().split("/")[0]);
     }
 
     @Override
@@ -110,18 +146,20 @@ public final class GoogleStore implements Seller
     {
         for (String query = "startTime=" + Math.max(sinceMs, clock.time() - KEPT_MS); query != null;)
         {
-            final JsonNode page = StoreApi.jsonOf(send("voidedpurchases?" + query, null));
-            page.path("voidedPurchases").forEach((it) -> refunds.add(
-                new Refund(keyOf(it.path("purchaseToken").asText()), it.path("voidedTimeMillis").asLong(), false)));
+            final JsonNode page = StoreApi.jsonOf(send(Endpoint.REFUNDS,
+                "purchases/voidedpurchases?" + query + "&includeQuantityBasedPartialRefund=true", null));
+            page.path("voidedPurchases").forEach((it) -> refunds.add(new Refund(
+                keyOf(it.path("purchaseToken").asText()), it.path("voidedTimeMillis").asLong(), false, 0,
+                it.path("voidedQuantity").asInt())));
             final String next = page.at("/tokenPagination/nextPageToken").asText("");
             query = next.isEmpty() ? null : "token=" + StoreApi.encoded(next);
         }
     }
 
-    private HttpReply send(final String path, final String body) throws IOException
+    private HttpReply send(final Endpoint endpoint, final String path, final String body) throws IOException
     {
-        return StoreApi.send(
-            app.url + "/androidpublisher/v3/applications/" + app.packageName + "/purchases/" + path, token(), body);
+        return api.send(
+            endpoint, app.url + "/androidpublisher/v3/applications/" + app.packageName + "/" + path, token(), body);
     }
 
     /** No lock is held during the request, so that a silent store delays each thread only once. */
@@ -138,7 +176,7 @@ public final class GoogleStore implements Seller
         final String claim = StoreApi.tokenOf(key, account.path("private_key_id").asText(), new JWTClaimsSet.Builder()
             .issuer(account.path("client_email").asText()).audience(url)
             .claim("scope", "https://www.googleapis.com/auth/androidpublisher"), clock.time());
-        final JsonNode grant = StoreApi.jsonOf(StoreApi.sendForm(url,
+        final JsonNode grant = StoreApi.jsonOf(api.requestToken(url,
             "grant_type=" + StoreApi.encoded("urn:ietf:params:oauth:grant-type:jwt-bearer") + "&assertion=" + claim));
         synchronized (this)
         {

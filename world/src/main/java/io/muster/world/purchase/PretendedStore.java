@@ -1,6 +1,7 @@
 package io.muster.world.purchase;
 
 import io.muster.game.limit.CallRules;
+import io.muster.world.purchase.InvalidReceipt.Finding;
 
 import java.util.List;
 
@@ -11,8 +12,8 @@ public final class PretendedStore implements Seller
     public Sale verify(final String proof)
     {
         final String product = CallRules.pretendedProductOf(proof);
-        InvalidReceipt.unless(product != null, "a pretended proof is a product, a slash and an id");
-        return new Sale(StoreName.PRETENDED, proof, product, 1, true, keyOf(proof), proof, "");
+        InvalidReceipt.unless(product != null, Finding.UNWANTED, "a pretended proof is a product, a slash and an id");
+        return new Sale(StoreName.PRETENDED, proof, product, 1, true, keyOf(proof), proof, "", null);
     }
 
     /** Returns the key of a sale. */

@@ -3,6 +3,8 @@ package io.muster.world.purchase;
 import org.agrona.concurrent.EpochClock;
 
 import java.io.IOException;
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -17,11 +19,14 @@ import java.util.function.Function;
 /** Passes work to the stores that the operator has listed. Thread-safe. */
 public final class Sellers
 {
-    /** Work that has waited so long for a thread fails, since a player waits too. */
+    /** A verification that has waited so long for a thread fails, since a player waits too. */
     private static final long WAIT_MS_MAX = 5_000;
+    /** So many different receipts in a row that a store does not know hint at a wrong name of the app. */
+    private static final int UNKNOWN_MAX = 3;
 
     private final Map<StoreName, Seller> sellers;
-    private final Set<StoreName> away = ConcurrentHashMap.newKeySet();
+    private final Set<String> away = ConcurrentHashMap.newKeySet();
+    private final Map<StoreName, Set<String>> unknown = new EnumMap<>(StoreName.class);
     private final Function<String, Executor> threads;
     private final EpochClock clock;
     private final Consumer<String> warnings;
@@ -48,21 +53,59 @@ public final class Sellers
         return sellers.keySet();
     }
 
-    /** The future fails with an {@link InvalidReceipt}, or with another exception if the work may succeed later. */
-    public <T> CompletableFuture<T> ask(final StoreName store, final SellerWork<T> work)
+    /**
+     * Verifies the receipt of a player. The future fails with an {@link InvalidReceipt}, with a {@link PendingPayment},
+     * or with another exception if the store is away.
+     */
+    public CompletableFuture<Sale> verify(final StoreName store, final String proof)
     {
         final long askedMs = clock.time();
+        return run(store, "store", "purchases", (seller) ->
+        {
+            if (clock.time() - askedMs > WAIT_MS_MAX)
+            {
+                throw new IOException("too many requests wait");
+            }
+            return seller.verify(proof);
+        }).whenComplete((sale, error) -> count(store, proof, error));
+    }
+
+    private synchronized void count(final StoreName store, final String proof, final Throwable errorOrNull)
+    {
+        final Set<String> proofs = unknown.computeIfAbsent(store, (same) -> new HashSet<>());
+        if (errorOrNull == null)
+        {
+            proofs.clear();
+        }
+        else if (errorOrNull.getCause() instanceof InvalidReceipt it && it.finding == InvalidReceipt.Finding.UNKNOWN &&
+            proofs.size() < UNKNOWN_MAX && proofs.add(proof) && proofs.size() == UNKNOWN_MAX)
+        {
+            warnings.accept("the store " + store + " knows none of the last " + UNKNOWN_MAX + " receipts; unless " +
+                "they are forged, check the " + (store == StoreName.APPLE ? "bundleId" : "packageName") +
+                " in services.secretsFile");
+        }
+    }
+
+    /** Does work for which no player waits, on threads that delay no player. */
+    public <T> CompletableFuture<T> ask(final StoreName store, final SellerWork<T> work)
+    {
+        return run(store, "store-work", "acknowledgements and refunds", work);
+    }
+
+    private <T> CompletableFuture<T> run(
+        final StoreName store, final String pool, final String subject, final SellerWork<T> work)
+    {
+        final String name = pool + "-" + store.name().toLowerCase(Locale.ROOT);
         return CompletableFuture.completedFuture(store).thenApplyAsync((it) ->
         {
             try
             {
-                if (!sellers.containsKey(store) || clock.time() - askedMs > WAIT_MS_MAX)
+                if (!sellers.containsKey(store))
                 {
-                    throw new IOException(
-                        sellers.containsKey(store) ? "too many requests wait" : "services.secretsFile lacks the store");
+                    throw new IOException("services.secretsFile lacks the store");
                 }
                 final T result = work.doAt(sellers.get(store));
-                if (away.remove(store))
+                if (away.remove(name))
                 {
                     warnings.accept("the store " + store + " replies again");
                 }
@@ -70,12 +113,12 @@ public final class Sellers
             }
             catch (final IOException ex)
             {
-                if (!(ex instanceof GoogleStore.PendingPayment) && away.add(store))
+                if (away.add(name))
                 {
-                    warnings.accept("purchases wait for the store " + store + ": " + ex.getMessage());
+                    warnings.accept(subject + " wait for the store " + store + ": " + ex.getMessage());
                 }
                 throw new CompletionException(ex);
             }
-        }, threads.apply("store-" + store.name().toLowerCase(Locale.ROOT)));
+        }, threads.apply(name));
     }
 }

@@ -12,6 +12,8 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.node.status.RetryGate;
+import org.agrona.concurrent.EpochClock;
 
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -22,7 +24,9 @@ import java.security.interfaces.ECPrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Date;
+import java.util.EnumMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -32,22 +36,44 @@ final class StoreApi
     static final ObjectMapper JSON = new ObjectMapper();
     static final int TOKEN_LIFE_S = 300;
 
-    private static final HttpCaller HTTP = HttpCaller.of(4_000).withReplyBytesMax(4 << 20);
+    /** A player waits for a verification. A store may take longer to list its refunds. */
+    private static final HttpCaller QUICK = HttpCaller.of(4_000).withReplyBytesMax(4 << 20);
+    private static final HttpCaller PATIENT = QUICK.withReplyTimeout(30_000);
 
-    private StoreApi()
+    private final Map<Endpoint, RetryGate> gates = new EnumMap<>(Endpoint.class);
+
+    /** The stores limit each kind of request on its own. */
+    enum Endpoint
     {
+        TOKEN, PURCHASE, ACKNOWLEDGEMENT, REFUNDS, ORDER
+    }
+
+    StoreApi(final EpochClock clock)
+    {
+        Stream.of(Endpoint.values()).forEach((it) -> gates.put(it, new RetryGate(clock)));
     }
 
     /** @param bodyOrNull the JSON of a POST. */
-    static HttpReply send(final String url, final String token, final String bodyOrNull) throws IOException
+    HttpReply send(final Endpoint endpoint, final String url, final String token, final String bodyOrNull)
+        throws IOException
     {
-        return HTTP.send(url, Map.of("Authorization", "Bearer " + token, "Content-Type", "application/json"),
+        return send(endpoint, url, Map.of("Authorization", "Bearer " + token, "Content-Type", "application/json"),
             bodyOrNull == null ? null : bodyOrNull.getBytes(UTF_8));
     }
 
-    static HttpReply sendForm(final String url, final String form) throws IOException
+    HttpReply requestToken(final String url, final String form) throws IOException
     {
-        return HTTP.send(url, Map.of("Content-Type", "application/x-www-form-urlencoded"), form.getBytes(UTF_8));
+        return send(
+            Endpoint.TOKEN, url, Map.of("Content-Type", "application/x-www-form-urlencoded"), form.getBytes(UTF_8));
+    }
+
+    private HttpReply send(
+        final Endpoint endpoint, final String url, final Map<String, String> headers, final byte[] bodyOrNull)
+        throws IOException
+    {
+        gates.get(endpoint).pass();
+        return gates.get(endpoint)
+            .note((endpoint == Endpoint.REFUNDS ? PATIENT : QUICK).send(url, headers, bodyOrNull));
     }
 
     static JsonNode jsonOf(final HttpReply reply) throws IOException
@@ -57,7 +83,7 @@ final class StoreApi
             throw new IOException("the status is " + reply.status() +
                 (reply.status() == 401 || reply.status() == 403 ? "; check the key and its permissions" : ""));
         }
-        return JSON.readTree(reply.body());
+        return JSON.readTree(reply.exactText());
     }
 
     /** True if the store knows nothing by the id in the request. */

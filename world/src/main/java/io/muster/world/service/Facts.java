@@ -52,7 +52,7 @@ record Facts(ServiceParts parts, long owner)
             case "document" -> arguments.path(0).isTextual() ? textOf(Owners.ofShared(first), arguments) :
                 parts.people.isShown(id).thenCompose((isShown) -> isShown ? textOf(id, arguments) : Futures.of(""));
             case "list" -> parts.listings.page(first, arguments.path(1).toString());
-            case "receipt" -> parts.purchases.verdictOn(owner, StoreName.valueOf(first), second);
+            case "receipt" -> parts.verdicts.on(owner, StoreName.valueOf(first), second);
             default -> throw new IllegalArgumentException("a run asks for " + word);
         };
     }

@@ -38,6 +38,7 @@ final class ServiceParts
     final Gifts gifts = new Gifts(this);
     final Listings listings = new Listings(this);
     final Purchases purchases = new Purchases(this);
+    final ReceiptVerdicts verdicts = new ReceiptVerdicts(this);
     final DueWork due = new DueWork(this);
     final FailedWork failed = new FailedWork(this);
     final FaultReports faults = new FaultReports(this);

@@ -103,7 +103,9 @@ record Task(
         /** Leaves the sale in the text with the account, which is the owner of its key. */
         PURCHASE,
         /** At the owner of a sale's key: acknowledges the sale, or passes on its refund. */
-        FOLLOW
+        FOLLOW,
+        /** At that owner, from feature level 8 on: one of the {@link PurchaseChecks} of the sale in the text. */
+        CHECK
     }
 
     /** The two sides of a trade, by asset. */
@@ -231,7 +233,7 @@ record Task(
     boolean waits()
     {
         return kind == Sort.RUN || kind == Sort.OFFER || kind == Sort.ALARM || kind == Sort.ASK ||
-            kind == Sort.VISIT || kind == Sort.REQUEST || kind == Sort.FOLLOW;
+            kind == Sort.VISIT || kind == Sort.REQUEST || kind == Sort.FOLLOW || kind == Sort.CHECK;
     }
 
     /** Returns the writer with which this work changes the balances of an account. */

@@ -150,7 +150,7 @@ public final class WorkOperations
                 case ARRIVED -> "document";
                 case VISIT -> "visit";
                 case REQUEST -> "request";
-                case FOLLOW -> "purchase";
+                case FOLLOW, CHECK -> "purchase";
                 default -> work.isInInbox() ? "returned" : "delivery";
             };
         }
@@ -191,7 +191,8 @@ public final class WorkOperations
 
     private CompletableFuture<Outcome> cancelAt(final long owner, final String id)
     {
-        return change(owner, id, 1, (work) -> kindOf(work).equals("delivery") ? Futures.of(Outcome.REFUSED) :
+        return change(owner, id, 1, (work) -> kindOf(work).equals("delivery") || Purchases.isOwed(work) ?
+            Futures.of(Outcome.REFUSED) :
             (work.task().kind() == Task.Sort.OFFER ? parts.deliveries.deliver(owner, work.document()) :
             work.task().kind() == Task.Sort.ASK ? parts.asks.cancel(owner, work) :
             replace(owner, work, successorsOf(work))).thenApply((ignored) -> Outcome.CANCELLED));

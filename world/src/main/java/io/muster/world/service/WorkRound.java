@@ -202,6 +202,7 @@ final class WorkRound
             case VISIT -> new Visits(parts).step(owner, work);
             case REQUEST -> new WebRequests(parts).start(owner, work);
             case FOLLOW -> parts.purchases.follow(owner, work);
+            case CHECK -> new PurchaseChecks(parts).run(owner, work);
             default -> work.isInInbox() ? Futures.of(Reply.of(RefusalCode.RECEIVER_UNKNOWN)) :
                 parts.deliveries.deliver(owner, work.document()).thenApply((ignored) -> Reply.OVER);
         };

@@ -67,6 +67,11 @@ final class ScriptedNode
     /** @param accounts the number of the accounts that a visit finds. */
     ScriptedNode(final Store store, final EpochClock clock, final long seed, final long accounts)
     {
+        this(store, new ServiceEnvironment(1, clock, new Random(seed)), accounts);
+    }
+
+    ScriptedNode(final Store store, final ServiceEnvironment environment, final long accounts)
+    {
         final Profiles profiles = new Profiles()
         {
             @Override
@@ -88,7 +93,7 @@ final class ScriptedNode
             }
         };
         parts = new ServiceParts(store, new Outbox(() -> {}), new Services.Neighbours(profiles, null, null, null),
-            new ServiceEnvironment(1, clock, new Random(seed)));
+            environment);
     }
 
     static Request buy(final long number)

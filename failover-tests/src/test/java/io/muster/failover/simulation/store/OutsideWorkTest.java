@@ -16,12 +16,16 @@ import io.muster.world.outside.Hosts.HostRequest;
 import io.muster.world.outside.Hosts.HostResponse;
 import io.muster.world.outside.Outside;
 import io.muster.world.purchase.InvalidReceipt;
+import io.muster.world.purchase.PendingPayment;
 import io.muster.world.purchase.Sale;
 import io.muster.world.purchase.Seller;
 import io.muster.world.purchase.Sellers;
 import io.muster.world.purchase.StoreName;
+import io.muster.world.service.WorkOperations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -42,17 +46,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class OutsideWorkTest implements Hosts, Seller
 {
     private static final long BOB = 7;
+    /** The proofs from here on are Google's. */
+    private static final long AT_GOOGLE = 10;
+    private static final long BUNDLE = 11;
+    private static final long OF_THREE = 3;
 
     private final List<String> keys = new ArrayList<>();
     private final Queue<HostResponse> responses = new ArrayDeque<>();
     private final List<Refund> refunds = new ArrayList<>();
+    private final List<String> refundedOrders = new ArrayList<>();
     private final List<String> acknowledged = new ArrayList<>();
-    private final ServedWorld served = new ServedWorld(new Outside(this,
-        new Sellers(Map.of(StoreName.APPLE, this), (name) -> Runnable::run, () -> 0, (warning) -> {})),
-        Office.class, Granting.class);
+    private final Sellers sellers = new Sellers(
+        Map.of(StoreName.APPLE, this, StoreName.GOOGLE, this), (name) -> Runnable::run, () -> 0, (warning) -> {});
+    private final ServedWorld served = new ServedWorld(new Outside(this, sellers), Office.class, Granting.class);
     private final long ada = served.ada;
     private CompletableFuture<HostResponse> unanswered;
     private boolean isStoreAway;
+    private boolean isPending;
 
     record Gift()
     {
@@ -87,7 +97,7 @@ class OutsideWorkTest implements Hosts, Seller
         @Callable
         void redeem(final Call call, final long proof)
         {
-            call.redeem(new Receipt(AppStore.APPLE, Long.toString(proof)));
+            call.redeem(new Receipt(proof < AT_GOOGLE ? AppStore.APPLE : AppStore.GOOGLE, Long.toString(proof)));
         }
 
         @Callable
@@ -99,7 +109,7 @@ class OutsideWorkTest implements Hosts, Seller
         @On(Hook.REFUNDED)
         void refunded(final Call call, final Purchase purchase)
         {
-            call.takeBack("gems", 500);
+            call.takeBack("gems", 500L * purchase.quantity());
         }
     }
 
@@ -115,7 +125,7 @@ class OutsideWorkTest implements Hosts, Seller
         @On(Hook.PURCHASED)
         void purchased(final Call call, final Purchase purchase)
         {
-            call.grant("gems", 500);
+            call.grant("gems", 500L * purchase.quantity());
             call.takeBack("gems", 0);
         }
     }
@@ -238,19 +248,137 @@ class OutsideWorkTest implements Hosts, Seller
     }
 
     @Test
-    void shouldNeitherAcknowledgeNorTakeBackAPurchaseWhoseHookWasCancelled()
+    void shouldRefundAPurchaseAtGoogleWhoseHookWasCancelledAndTakeNothingBack()
+    {
+        served.release(Office.class, Careless.class);
+        served.call("office.redeem", AT_GOOGLE);
+
+        assertEquals(WorkOperations.Outcome.CANCELLED, cancelTheHook());
+        served.await(() -> !refundedOrders.isEmpty());
+        refunds.add(new Refund("10", 10, false));
+        served.world.run(70_000);
+
+        assertEquals(List.of(List.of("10"), List.of(), Map.of()),
+            List.of(refundedOrders, acknowledged, served.store.rows().peek(ada).balances()));
+        assertEquals("RECEIPT_REFUNDED", served.call("office.redeem", AT_GOOGLE));
+    }
+
+    @Test
+    void shouldNotCancelTheHookOfAPurchaseAtApple()
     {
         served.release(Office.class, Careless.class);
         served.call("office.redeem", 1);
-        served.await(() -> failed().contains("hook"));
 
-        served.resultOf(served.services().work()
-            .cancel(ada, served.resultOf(served.services().work().failed(0, 1)).at("/items/0/id").asText()));
-        served.world.run(20_000);
-        refunds.add(new Refund("1", 10, false));
+        assertEquals(WorkOperations.Outcome.REFUSED, cancelTheHook());
+    }
+
+    @Test
+    void shouldNotRefundAnAccountThatIsErasedWithItsGoods()
+    {
+        served.resultOf(served.order(BOB, "office.redeem", AT_GOOGLE));
+        served.await(() -> !acknowledged.isEmpty());
+
+        served.store.rows().erase(BOB);
+        refunds.add(new Refund("10", 10, true));
         served.world.run(70_000);
 
-        assertEquals(List.of(List.of(), Map.of()), List.of(acknowledged, served.store.rows().peek(ada).balances()));
+        assertEquals(List.of(), refundedOrders);
+    }
+
+    private WorkOperations.Outcome cancelTheHook()
+    {
+        served.await(() -> failed().contains("hook"));
+        return served.resultOf(served.services().work()
+            .cancel(ada, served.resultOf(served.services().work().failed(0, 1)).at("/items/0/id").asText()));
+    }
+
+    @Test
+    void shouldTakeBackAndReturnOnlyTheRefundedShare()
+    {
+        served.call("office.redeem", OF_THREE);
+
+        awaitGemsAfter(new Refund("3", 10, false, 33_333, 0), 1_000);
+        awaitGemsAfter(new Refund("3", 20, false, 40_000, 0), 900);
+        awaitGemsAfter(new Refund("3", 30, true), 1_500);
+    }
+
+    @Test
+    void shouldAddUpRefundedItemsInAnyOrder()
+    {
+        served.call("office.redeem", OF_THREE);
+
+        awaitGemsAfter(new Refund("3", 20, false, 0, 1), 1_000);
+        awaitGemsAfter(new Refund("3", 10, false, 0, 1), 500);
+        awaitGemsAfter(new Refund("3", 30, false), 0);
+    }
+
+    @Test
+    void shouldGrantAndTakeBackEachProductOfABundle()
+    {
+        assertEquals("null", served.call("office.redeem", BUNDLE));
+        served.await(() -> acknowledged.size() == 2);
+        assertEquals("KEY_CLAIMED", served.call("office.redeem", BUNDLE));
+        assertEquals(1_500, served.balance(ada, "gems"));
+
+        awaitGemsAfter(new Refund("11", 10, false), 0);
+    }
+
+    private void awaitGemsAfter(final Refund refund, final long gems)
+    {
+        refunds.add(refund);
+        served.world.run(65_000);
+        assertEquals(List.of(gems, 0L), List.of(served.balance(ada, "gems"), served.balance(ada, "debt.gems")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void shouldGrantAPendingPurchaseOnceWhenItIsPaid(final boolean returnsFirst)
+    {
+        isPending = true;
+        assertEquals("RECEIPT_UNCHECKED", served.call("office.redeem", AT_GOOGLE));
+        served.restart(served.store.worldNodes);
+        served.world.run(70_000);
+        assertEquals(0, served.balance(ada, "gems"));
+
+        isPending = false;
+        assertEquals("null", returnsFirst ? served.call("office.redeem", AT_GOOGLE) : "null");
+        served.world.run(70_000);
+
+        assertEquals(List.of(500L, List.of("10")), List.of(served.balance(ada, "gems"), acknowledged));
+        assertEquals("KEY_CLAIMED", served.call("office.redeem", AT_GOOGLE));
+    }
+
+    @Test
+    void shouldGiveAPurchaseThatAnotherAccountShowsToItsBuyer()
+    {
+        assertEquals("RECEIPT_INVALID", served.call("office.redeem", 2));
+
+        served.world.run(605_000);
+
+        assertEquals(List.of(0L, 500L), List.of(served.balance(ada, "gems"), served.balance(BOB, "gems")));
+        assertEquals("KEY_CLAIMED", served.call("office.redeem", 2));
+    }
+
+    @Test
+    void shouldGiveThePurchaseOfAnErasedAccountToTheAccountThatShowsIt()
+    {
+        served.store.rows().erase(BOB);
+
+        assertEquals("null", served.call("office.redeem", 2));
+
+        served.await(() -> served.balance(ada, "gems") == 500);
+    }
+
+    @Test
+    void shouldNotRepeatARequestBeforeTheTimeThatItsHostNames()
+    {
+        responses.addAll(List.of(new HostResponse(429, "", "", 20_000), new HostResponse(503, "", "", 86_400_001)));
+        served.call("office.tell", 1);
+
+        served.world.run(19_900);
+        assertEquals(1, keys.size());
+
+        served.await(() -> served.balance(ada, "status-503") == 4);
     }
 
     @Test
@@ -298,10 +426,33 @@ class OutsideWorkTest implements Hosts, Seller
         }
         if (proof.equals("0"))
         {
-            throw new InvalidReceipt("forged");
+            throw new InvalidReceipt(InvalidReceipt.Finding.UNKNOWN, "forged");
         }
-        return new Sale(StoreName.APPLE, proof, "gems-500", 1, false, proof, proof,
-            proof.equals("2") ? CallRules.purchaseTokenOf(BOB) : "");
+        if (refundedOrders.contains(proof))
+        {
+            throw new InvalidReceipt(InvalidReceipt.Finding.REFUNDED, "refunded");
+        }
+        final long number = Long.parseLong(proof);
+        final Sale sale = new Sale(number < AT_GOOGLE ? StoreName.APPLE : StoreName.GOOGLE, proof, "gems-500",
+            number == OF_THREE ? 3 : 1, false, proof, proof, number == 2 ? CallRules.purchaseTokenOf(BOB) : "",
+            number == BUNDLE ? Map.of("more", 2) : null);
+        if (isPending)
+        {
+            throw new PendingPayment(sale);
+        }
+        return sale;
+    }
+
+    @Override
+    public void refund(final Sale sale)
+    {
+        refundedOrders.add(sale.proof());
+    }
+
+    @Override
+    public boolean isRefunded(final Sale sale)
+    {
+        return refundedOrders.contains(sale.proof());
     }
 
     @Override
