@@ -28,7 +28,10 @@ public enum OldInstanceRule
     SILENT_RELEASES(8),
 
     /** A player sees the secrets of the previous player of its seat. */
-    INHERITED_SECRETS(8);
+    INHERITED_SECRETS(8),
+
+    /** The snapshot of a typed game shows which parts its players and accounts share, which differs in a copy. */
+    SHARED_API_VALUES(8);
 
     private final int firstWithout;
 

@@ -1,5 +1,6 @@
 package io.muster.game.typed;
 
+import io.muster.game.Player;
 import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -102,6 +103,12 @@ enum ObjectKind
     static boolean isValue(final Object value)
     {
         return value instanceof Enum<?> || BY_CLASS.getOrDefault(value.getClass(), OBJECT).compareTo(TEXT) <= 0;
+    }
+
+    /** True for a Player, an Account and the like. */
+    static boolean isOfApi(final Object value)
+    {
+        return value.getClass().getPackage() == Player.class.getPackage();
     }
 
     /** True for a record or an object that a snapshot keeps field by field. */

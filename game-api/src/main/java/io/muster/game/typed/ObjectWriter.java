@@ -1,6 +1,7 @@
 package io.muster.game.typed;
 
 import io.muster.game.Player;
+import io.muster.game.old.OldInstanceRule;
 import io.muster.game.typed.wire.RunWriter;
 import org.agrona.DirectBuffer;
 
@@ -50,6 +51,7 @@ final class ObjectWriter
     private final Constants constants;
     private final Fingerprints fingerprints = new Fingerprints(this::identityOf);
     private final boolean isFormat2;
+    private final boolean copiesApiValues;
     private int count;
     /** True while a field of a value such as a Player is written. Nobody can change the collection behind its view. */
     private boolean isInApiValue;
@@ -61,6 +63,7 @@ final class ObjectWriter
         this.game = game;
         constants = game.constants();
         isFormat2 = game.type.shape().format() == 2;
+        copiesApiValues = !OldInstanceRule.SHARED_API_VALUES.holdsFor(game.stage);
     }
 
     void writeState(final Object state)
@@ -95,13 +98,27 @@ final class ObjectWriter
         {
             numbers.add(count);
         }
-        objects.put(value, numbers.get(count++));
+        if (!isCopied(value))
+        {
+            objects.put(value, numbers.get(count));
+        }
+        count++;
+    }
+
+    /**
+     * True for a value of the API, and for its parts. They never change, and what they share depends on who has built
+     * them: the host or a restore. So each use is written anew. Only a Player itself stays one object.
+     */
+    private boolean isCopied(final Object value)
+    {
+        return copiesApiValues && !(value instanceof Player) &&
+            (isInApiValue || value instanceof Record && ObjectKind.isOfApi(value));
     }
 
     private void write(final Object value, final Field field)
     {
         final ObjectKind kind = value == null ? ObjectKind.NULL :
-            objects.containsKey(value) ? ObjectKind.EARLIER : kindOf(value, field);
+            objects.containsKey(value) && !isCopied(value) ? ObjectKind.EARLIER : kindOf(value, field);
         final Constants.Name constant = constantOf(value, kind, field);
         if (constant != null)
         {
@@ -349,7 +366,7 @@ final class ObjectWriter
     /** @param outer the field that has the object, which a warning names in place of a field of the game API. */
     private void putFields(final Object owner, final Field outer)
     {
-        final boolean isOfApi = owner.getClass().getPackage() == Player.class.getPackage();
+        final boolean isOfApi = ObjectKind.isOfApi(owner);
         for (final Field field : ObjectFields.of(owner.getClass()).fields())
         {
             try

@@ -2,6 +2,7 @@ package io.muster.game.typed;
 
 import io.muster.game.Game;
 import io.muster.game.Stage;
+import io.muster.game.TicketAttributes;
 import io.muster.game.runner.RestoreCheck.Difference;
 import org.agrona.DirectBuffer;
 
@@ -112,7 +113,8 @@ final class StateComparison
         {
             return null;
         }
-        if (partner != null && ObjectKind.ofCopy(pair.one, true) == ObjectKind.OBJECT)
+        if (partner != null && ObjectKind.ofCopy(pair.one, true) == ObjectKind.OBJECT &&
+            !(pair.one instanceof TicketAttributes))
         {
             return pair.differs("the same object as in another field", "a separate object");
         }

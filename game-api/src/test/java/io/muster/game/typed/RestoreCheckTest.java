@@ -1,6 +1,9 @@
 package io.muster.game.typed;
 
+import io.muster.game.Account;
+import io.muster.game.Player;
 import io.muster.game.Rehearsal;
+import io.muster.game.TicketAttributes;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Object2IntHashMap;
 import org.agrona.collections.Object2ObjectHashMap;
@@ -9,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +22,7 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,6 +55,33 @@ class RestoreCheckTest
         assertEquals(1, test.rehearsal().outputsTo(1).size());
         assertEquals(unchecked.rehearsal().outputs(), test.rehearsal().outputs());
         assertArrayEquals(unchecked.rehearsal().snapshot(), test.rehearsal().snapshot());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = { 0, 7 })
+    void shouldAcceptAGameThatKeepsThePlayersThatHaveLeftAndTheirParts(final long firstAccount)
+    {
+        final TypedRehearsal<Attic.Things> attic = new TypedRehearsal<>(new AtticType(), 1);
+        final TicketAttributes shared = TicketAttributes.NONE.with("role", "healer");
+        final List<Object> kept = new ArrayList<>();
+        attic.state().anything = kept;
+        attic.rehearsal().checkRestores();
+
+        for (int round = 1; round <= 3; round++)
+        {
+            final Player player = new Player(round, "p" + round).withTicket(shared)
+                .withAccount(firstAccount == 0 ? Account.NONE : new Account(firstAccount + round));
+            attic.rehearsal().join(0, player);
+            kept.addAll(List.of(player, player.account(), player.guild(), player));
+            attic.tick();
+            attic.rehearsal().leave(0);
+            attic.tick();
+        }
+
+        final Rehearsal restored = attic.rehearsal().restored();
+        final List<?> copy = (List<?>)new TypedRehearsal<>(new AtticType(), restored).state().anything;
+        assertEquals(kept, copy);
+        assertSame(copy.get(0), copy.get(3));
     }
 
     @ParameterizedTest
