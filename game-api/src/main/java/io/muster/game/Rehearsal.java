@@ -7,6 +7,7 @@ import io.muster.game.runner.GameTypeValidator;
 import io.muster.game.runner.GameWrite;
 import io.muster.game.runner.GroupCalls;
 import io.muster.game.runner.PreparedGame;
+import io.muster.game.runner.StateCheck;
 import io.muster.game.typed.wire.GameShape;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -15,8 +16,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -62,6 +65,8 @@ public final class Rehearsal
 
     private final GameSetup setup;
     private final GameRunner runner;
+    private final StateCheck stateCheck;
+    private final Set<String> flaws = new HashSet<>();
     private final RehearsalStore store;
     /** The fence of the last seat that each account has had here. */
     private final Map<Long, Long> fences = new HashMap<>();
@@ -144,6 +149,7 @@ public final class Rehearsal
         prepared.load();
         rethrow(prepared.failure());
         runner = new GameRunner(setup, prepared.game(), new Recorder());
+        stateCheck = new StateCheck(runner);
         runner.setClock(ServiceRehearsal.START_MS);
         runner.init();
         applyEffects();
@@ -314,7 +320,12 @@ public final class Rehearsal
         input(seat, payload, 0, payload.capacity());
     }
 
-    /** Passes outcomes and queued inputs to the game, and advances it by one tick. Does nothing when it is over. */
+    /**
+     * Passes outcomes and queued inputs to the game, and advances it by one tick. Does nothing when it is over.
+     *
+     * @throws AssertionError once for each field that is beyond its {@code @Max} or has a value that no snapshot keeps,
+     *                        and if a durable game cannot be saved.
+     */
     public void tick()
     {
         if (!isOver())
@@ -327,6 +338,11 @@ public final class Rehearsal
             applyEffects();
             refuseTransfersOfUndecidedMatch();
             restores.isSkipping = false;
+            final String flaw = stateCheck.flaw();
+            if (flaw != null && flaws.add(flaw))
+            {
+                throw new AssertionError(flaw);
+            }
         }
     }
 

@@ -75,7 +75,7 @@ public final class Fields
     /** Returns the part of a size that is within its limit, and warns if that is not all. */
     public static int cut(final int size, final int max, final String name)
     {
-        if (size > max && !Warnings.has(name))
+        if (size > max && Warnings.onCut(name))
         {
             Warnings.add(name, "has " + size + " elements, and players see the first " + max + "; raise its @Max");
         }
@@ -87,7 +87,7 @@ public final class Fields
     public static void putText(final String text, final int[] slots, final int at, final int max, final String name)
     {
         final int chars = text == null ? 0 : text.length() <= max / 3 ? text.length() : Slots.charsWithin(text, max);
-        if (text != null && chars < text.length() && !Warnings.has(name))
+        if (text != null && chars < text.length() && Warnings.onCut(name))
         {
             Warnings.add(name, "has more than " + max + " bytes, and players see its beginning; raise its @Max, or in" +
                 " a collection @Max(text = ...)");

@@ -2,6 +2,7 @@ package io.muster.game.typed;
 
 import io.muster.game.Player;
 import io.muster.game.old.OldInstanceRule;
+import io.muster.game.runner.StateCheck;
 import io.muster.game.typed.wire.RunWriter;
 import org.agrona.DirectBuffer;
 
@@ -33,8 +34,8 @@ import java.util.stream.Stream;
  */
 final class ObjectWriter
 {
-    /** No node copies a larger snapshot. Ending there keeps a game that leaks from holding up its worker. */
-    private static final int BYTES_MAX = 4 << 20;
+    /** Ending there keeps a game that leaks from holding up its worker. */
+    private static final int BYTES_MAX = StateCheck.SNAPSHOT_BYTES_MAX;
 
     private final Map<Object, Integer> objects = new IdentityHashMap<>();
     private final Map<Class<?>, Integer> classes = new HashMap<>();
@@ -130,28 +131,34 @@ final class ObjectWriter
         }
         else if (kind == null || kind == ObjectKind.ENUM_MAP && keyTypeOf((Map<?, ?>)value, field) == null)
         {
-            Warnings.add(ObjectFields.nameOf(field), value.getClass().isHidden() ? "has a lambda, which no snapshot" +
-                " can keep; it is null after a move or a takeover. Use a class, or a static final field" : "has a " +
-                value.getClass().getName() + ", which no snapshot can keep; it is null after a move or a takeover");
+            lose(field, value.getClass().isHidden() ?
+                "has a lambda, which no snapshot can keep; use a class, or a static final field" :
+                "has a " + value.getClass().getName() + ", which no snapshot can keep; use a class of the game");
             out.putByte(ObjectKind.NULL.ordinal());
         }
         else if (kind.hasContents() && !canKeep(ObjectKind.comparatorOf(value), field))
         {
-            Warnings.add(ObjectFields.nameOf(field), "has a comparator that no snapshot can keep, so it is null after" +
-                " a move or a takeover; put the comparator into a static final field of the game");
+            lose(field, "has a comparator that no snapshot can keep; put it into a static final field of the game");
             out.putByte(ObjectKind.NULL.ordinal());
         }
         else
         {
             if (kind.hasContents() && kind.compareTo(ObjectKind.LIST) >= 0 && !isInApiValue && ObjectKind.isView(value))
             {
-                Warnings.add(ObjectFields.nameOf(field), "has a view of another collection, which is a separate" +
-                    " copy after a move or a takeover");
+                lose(field, "has a view of another collection, which no snapshot can keep; copy the view");
             }
             out.putByte(kind.ordinal());
             putHead(kind, value, field);
             enqueue(kind, value, field);
         }
+    }
+
+    /** The bytes are written all the same: a capture takes them, and copies compare their hashes. */
+    private void lose(final Field field, final String problem)
+    {
+        final String name = ObjectFields.nameOf(field);
+        Warnings.add(name, problem);
+        game.snapshotLoss = game.snapshotLoss == null ? name + " " + problem : game.snapshotLoss;
     }
 
     /** A standby builds the values of the API with other collections than its primary, so these are plain copies. */
@@ -296,8 +303,7 @@ final class ObjectWriter
         {
             if (game.isLevel7 && LibraryTables.losesKeys(value))
             {
-                Warnings.add(ObjectFields.nameOf(field), "has a " + value.getClass().getName() + ". " +
-                    LibraryTables.ADVICE);
+                lose(field, "has a " + value.getClass().getName() + ". " + LibraryTables.ADVICE);
             }
             putFields(value, field);
         }

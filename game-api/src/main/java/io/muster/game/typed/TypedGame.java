@@ -55,6 +55,9 @@ public abstract class TypedGame<S> implements Game
 
     TypedGameType<?, S> type;
     boolean isLevel7;
+    /** For {@link StateCheck.Losses}: a sentence, and the name of a field; or null. */
+    String snapshotLoss;
+    String cut;
 
     private final RunReader reader = new RunReader();
     private final RunWriter writer = new RunWriter();
@@ -127,6 +130,7 @@ public abstract class TypedGame<S> implements Game
     {
         Arrays.fill(message, 0);
         final int number = type.writeEvent(event, message);
+        cut = Warnings.takeCut(cut);
         if (number < 0)
         {
             throw new IllegalArgumentException(event + " is of no class in the game or in its package");
@@ -277,12 +281,14 @@ public abstract class TypedGame<S> implements Game
     {
         Arrays.fill(slots, 0);
         type.writeState(state, slots);
+        cut = Warnings.takeCut(cut);
         return slots;
     }
 
     @Override
     public final int snapshot(final MutableDirectBuffer buffer, final int offset)
     {
+        snapshotLoss = null;
         writer.wrap(buffer, offset).putVarint(type.shape().text().hashCode()).putEnded(capture()).putEnded(seenTicks);
         history.write(writer);
         publisher.write(writer, slots);

@@ -4,6 +4,7 @@ import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.old.OldJarRule;
 import io.muster.game.runner.RestoreCheck;
+import io.muster.game.runner.StateCheck;
 import io.muster.game.typed.wire.GameShape;
 
 import java.lang.reflect.ParameterizedType;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
  * @param <G> the game.
  * @param <S> its state.
  */
-public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameType, RestoreCheck.FieldComparison
+public abstract class TypedGameType<G extends TypedGame<S>, S>
+    implements GameType, RestoreCheck.FieldComparison, StateCheck.Losses
 {
     final int rewindTicks;
 
@@ -83,6 +85,24 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
     public boolean declaresCreators()
     {
         return false;
+    }
+
+    /** For the host. */
+    @Override
+    public final String lossOf(final Game game)
+    {
+        return ((TypedGame<?>)game).snapshotLoss;
+    }
+
+    /** For the host. */
+    @Override
+    public final String takeCut(final Game game)
+    {
+        final TypedGame<?> typed = (TypedGame<?>)game;
+        final String field = typed.cut;
+        typed.cut = null;
+        return field == null ? null : field + " is beyond its @Max, so players get it cut; raise the limit, or" +
+            " shorten the value. A text in a collection has @Max(text = ...)";
     }
 
     /** Returns {@link Rules#spectatorsSee}. */

@@ -5,7 +5,6 @@ import io.muster.game.Rehearsal;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.Mirror;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
@@ -33,7 +32,6 @@ import java.util.stream.Stream;
 public final class TypedRehearsal<S>
 {
     private final Map<Integer, Client> clients = new HashMap<>();
-    private final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
     private final Rehearsal rehearsal;
     private final DirectBuffer shape;
 
@@ -75,11 +73,10 @@ public final class TypedRehearsal<S>
         rehearsal.input(seat, clientOf(seat).mirror.input(name, arguments, 0));
     }
 
-    /** Runs one tick, whose outputs all clients receive. Warns of each field that a snapshot would lose. */
+    /** Runs one tick, whose outputs all clients receive. It fails as {@link Rehearsal#tick} does. */
     public void tick()
     {
         rehearsal.tick();
-        rehearsal.game().snapshot(snapshot, 0);
         final List<Rehearsal.Output> outputs = rehearsal.outputs();
         for (final Rehearsal.Output output : outputs.subList(Math.min(received, outputs.size()), outputs.size()))
         {

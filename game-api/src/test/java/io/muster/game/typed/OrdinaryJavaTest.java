@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -70,6 +73,8 @@ class OrdinaryJavaTest
     {
         level.winner = "a" + NAME + NAME;
         test.input(0, "win", Map.of());
+        assertFails(test, "Dungeon.Won.text is beyond its @Max");
+        assertFails(test, "Dungeon.Level.winner is beyond its @Max");
         test.tick();
 
         assertEquals("a" + NAME, test.seenBy(0).get("winner"));
@@ -99,6 +104,7 @@ class OrdinaryJavaTest
     {
         level.log.addAll(List.of("a", "b", "c"));
         level.dice = new int[]{ 1, 2, 3 };
+        assertFails(test, "Dungeon.Level.log is beyond its @Max");
         test.tick();
 
         assertEquals(List.of(List.of("a", "b"), List.of(1, 2)),
@@ -315,7 +321,7 @@ class OrdinaryJavaTest
     void shouldNameAFieldThatNoSnapshotCanKeepAtTheFirstTick()
     {
         vault.state().anything = new WeakHashMap<>();
-        vault.tick();
+        assertFails(vault, "Dungeon.Vault.Secrets.anything has a java.util.WeakHashMap, which no snapshot can keep");
 
         assertTrue(Warnings.has("Dungeon.Vault.Secrets.anything"));
         assertNull(restored(vault, new VaultType()).anything);
@@ -330,6 +336,32 @@ class OrdinaryJavaTest
 
         assertEquals(new SnapshotDifference("state.mobs.7.hp", 100, 90), SnapshotDifference.of(
             (Dungeon)test.rehearsal().game(), before, new UnsafeBuffer(test.rehearsal().snapshot())));
+    }
+
+    @Test
+    void shouldFailForEachKindOfValueThatARestoreWouldChangeOnlyWhileTheStateHasIt()
+    {
+        final TypedGameType<?, ?> type = new VaultType();
+        final int step = level.log.size();
+        final Map<String, Object> values = Map.of("a lambda", (IntSupplier)() -> step,
+            "a java.time.LocalDateTime", List.of(LocalDateTime.of(2030, 1, 1, 0, 0)),
+            "a comparator", new TreeSet<Integer>((a, b) -> a - b + step), "a view", new TreeMap<>().headMap(1));
+
+        values.forEach((name, value) ->
+        {
+            vault.state().anything = value;
+            assertFails(vault, "Dungeon.Vault.Secrets.anything has " + name);
+        });
+
+        vault.state().anything = Instant.EPOCH;
+        vault.tick();
+        assertNull(type.lossOf(vault.rehearsal().game()));
+    }
+
+    private static void assertFails(final TypedRehearsal<?> rehearsal, final String sentence)
+    {
+        final String text = assertThrows(AssertionError.class, rehearsal::tick).getMessage();
+        assertTrue(text.startsWith(sentence), text);
     }
 
     private Dungeon.Level restored()

@@ -97,7 +97,14 @@ class RestoreCheckTest
         test.rehearsal().checkRestores();
         test.rehearsal().join(0, "ann");
         test.input(0, "trap", Map.of("effect", effect));
-        test.tick();
+        if (effect == 4)
+        {
+            assertThrows(AssertionError.class, test::tick, "the lambda fails each rehearsal");
+        }
+        else
+        {
+            test.tick();
+        }
         test.input(0, "trap", Map.of("effect", effect));
 
         final String text = assertThrows(AssertionError.class, test::tick).getMessage();

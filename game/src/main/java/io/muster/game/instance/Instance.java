@@ -28,6 +28,7 @@ import io.muster.game.old.OldInstanceRule;
 import io.muster.game.progress.TickHistogram;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.PreparedGame;
+import io.muster.game.runner.StateCheck;
 import io.muster.game.store.InstanceAccounts;
 import io.muster.game.store.SeatOffer;
 import io.muster.game.store.StoreReply;
@@ -112,12 +113,19 @@ public final class Instance implements InstanceAccounts.JoinListener
         reports = new RoomReports(id, runner, host);
     }
 
-    /** Starts the game. Returns false if it threw: then there is no instance, and the caller notifies the master. */
-    public boolean start()
+    /**
+     * Starts the game. Returns false if it threw, or is durable and cannot be saved. Then there is no instance, and the
+     * caller notifies the master.
+     */
+    public boolean start(final boolean isDurable)
     {
         runner.setRules(host.master().level());
         runner.setClock(host.events().nowMs());
-        final boolean isStarted = prepared.failure() == null && runner.init();
+        if (prepared.failure() == null && runner.init() && isDurable)
+        {
+            abortFor(new StateCheck(runner).obstacleToDurability());
+        }
+        final boolean isStarted = prepared.failure() == null && runner.failure() == null;
         if (!isStarted)
         {
             state = State.GONE;
@@ -127,6 +135,14 @@ public final class Instance implements InstanceAccounts.JoinListener
                 isLoaded ? runner.failure() : prepared.failure());
         }
         return isStarted;
+    }
+
+    private void abortFor(final String flawOrNull)
+    {
+        if (flawOrNull != null)
+        {
+            runner.abort(new IllegalStateException(flawOrNull));
+        }
     }
 
     public long id()
@@ -631,6 +647,11 @@ public final class Instance implements InstanceAccounts.JoinListener
             runner.runTick();
             departures.refuseEarly(nowNs);
             reports.sendChanges(newTick);
+            // Only dev has these checks. A live game must not end for a long text.
+            if (host.restoreChecks() != null && (newTick - 1) % type.ticksPerSecond() == 0 && runner.isRunning())
+            {
+                abortFor(new StateCheck(runner).flaw());
+            }
         }
         applyEffects(nowNs);
         if (state == State.RUNNING && !runner.isEnding())

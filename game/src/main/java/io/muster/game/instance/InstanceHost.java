@@ -94,6 +94,7 @@ public final class InstanceHost
     {
         final InstanceHost copy = new InstanceHost(limits, stepLimits, pool, store, newPorts);
         copy.congestion = congestion;
+        copy.restoreChecks = restoreChecks;
         return copy;
     }
 

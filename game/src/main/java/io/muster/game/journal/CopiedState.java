@@ -8,6 +8,7 @@ import io.muster.game.GameType;
 import io.muster.game.Player;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
+import io.muster.game.runner.StateCheck;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -18,7 +19,7 @@ import java.util.ArrayList;
 public final class CopiedState
 {
     /** Limit of a snapshot. An instance with a longer one gets no standby, and cannot move. */
-    public static final int SNAPSHOT_BYTES_MAX = 4 << 20;
+    public static final int SNAPSHOT_BYTES_MAX = StateCheck.SNAPSHOT_BYTES_MAX;
 
     private final UnsafeBuffer message;
     private final GameStateDecoder decoder = new GameStateDecoder();

@@ -2,6 +2,7 @@ package io.muster.game.standby;
 
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.DurableCountedDecoder;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.StepKind;
 import io.muster.game.WriteOutcome;
 import io.muster.game.instance.Instance;
@@ -218,7 +219,10 @@ final class DiskStandby implements StepRecorder, Executor
         }
     }
 
-    /** Without a new seed the steps go on, up to the limit that a standby has too. */
+    /**
+     * Without a new seed the steps go on, up to the limit that a standby has too. Then the game ends, since its players
+     * must not see a move that a crash would take back.
+     */
     private boolean trySeed()
     {
         if (!replica.canSeed())
@@ -239,8 +243,8 @@ final class DiskStandby implements StepRecorder, Executor
             obstacle != SeedObstacle.WRITES : writer.end() > StandbyContext.STREAM_BYTES_MAX)
         {
             disks.saves.channel.log(ErrorCode.GAME_NOT_SAVED.code() + " instance " + replica.instance.id() + " of " +
-                replica.runner().setup().type().name() + " goes on, but is not durable, since " + obstacle.cause);
-            remove();
+                replica.runner().setup().type().name() + " is durable and ends, since " + obstacle.cause);
+            replica.instance.end(SeatReason.GAME_FAILED, "", disks.nowNs);
         }
         return obstacle == null;
     }

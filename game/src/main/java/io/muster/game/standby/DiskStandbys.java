@@ -4,6 +4,7 @@ import io.muster.game.instance.Instance;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.Replica;
 import io.muster.game.journal.CopiedState;
+import io.muster.game.runner.StateCheck;
 import io.muster.game.saved.SaveClient;
 import io.muster.game.saved.SavedPart;
 import io.muster.node.error.ErrorCode;
@@ -179,6 +180,10 @@ final class DiskStandbys
         if (snapshot == null || snapshot.capacity() > CopiedState.SNAPSHOT_BYTES_MAX)
         {
             return snapshot == null ? SeedObstacle.SNAPSHOT_MISSING : SeedObstacle.SNAPSHOT_TOO_LARGE;
+        }
+        if (StateCheck.lossOf(replica.runner()) != null)
+        {
+            return SeedObstacle.SNAPSHOT_LOSES;
         }
         writer.seed(replica, replica.state(snapshot), nowNs);
         writer.unresolved(replica, appliedCommands, unapplied);

@@ -10,6 +10,7 @@ import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceSteps;
 import io.muster.game.instance.Replica;
 import io.muster.game.journal.CopiedState;
+import io.muster.game.runner.StateCheck;
 import org.agrona.DirectBuffer;
 
 import java.util.List;
@@ -164,7 +165,8 @@ final class Primary implements StepRecorder
 
     private void seed()
     {
-        final DirectBuffer snapshot = replica.snapshot();
+        final DirectBuffer taken = replica.snapshot();
+        final DirectBuffer snapshot = StateCheck.lossOf(replica.runner()) == null ? taken : null;
         if (snapshot == null || snapshot.capacity() > CopiedState.SNAPSHOT_BYTES_MAX)
         {
             fail(snapshot == null ? RefusalCode.SNAPSHOT_MISSING : RefusalCode.SNAPSHOT_TOO_LARGE);

@@ -81,7 +81,12 @@ public final class Standbys
     /** True unless a game type is durable, and the disk cannot be written. */
     public boolean mayStart(final GameType type)
     {
-        return !disks.saves.channel.isFailing() || !disks.saves.channel.isDurable(type);
+        return !disks.saves.channel.isFailing() || !isDurable(type);
+    }
+
+    public boolean isDurable(final GameType type)
+    {
+        return disks.saves.channel.isDurable(type);
     }
 
     /** Handles an instance that has started. If it asks for a standby, the master replies with AssignStandby. */

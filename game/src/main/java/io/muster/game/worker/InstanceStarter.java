@@ -172,7 +172,7 @@ final class InstanceStarter
     {
         final Instance instance = new Instance(instanceId, game, host.copy(host.ports()));
         drawKey(instance.random());
-        final boolean isStarted = instance.start();
+        final boolean isStarted = instance.start(standbys.isDurable(wheel.type()));
         if (isStarted)
         {
             instances.add(instance, wheel);

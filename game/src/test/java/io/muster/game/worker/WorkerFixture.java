@@ -12,6 +12,7 @@ import io.muster.game.instance.InstanceLimits;
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.journal.Journal;
 import io.muster.game.output.OutputLimits;
+import io.muster.game.saved.SaveChannel;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.store.StoreClient;
 import io.muster.game.stream.EventSender;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
@@ -43,10 +45,14 @@ final class WorkerFixture
     /** Tasks of the loader; the test runs them. */
     final List<Runnable> loading = new ArrayList<>();
     final InstanceCounters counted;
-    final WorkerChannel channel = WorkerChannel.ofBytes(1 << 18, 1 << 20);
+    /** The sentences of saved games. They are saved only once a test has made a SaveAgent for the channel. */
+    final List<String> savesLog = new ArrayList<>();
+    final SaveChannel saves = new SaveChannel(() -> {}, savesLog::add, Set.of());
+    final WorkerChannel channel = WorkerChannel.ofBytes(1 << 18, 1 << 20, saves);
     final TestMessages messages = new TestMessages();
     /** Formats the commands and packets of the worker. */
     BiFunction<DirectBuffer, Integer, String> summary = MessageSummary::of;
+    final InstanceHost host;
     final WorkerAgent worker;
     /** The epoch time at the start; 0 for a host without a clock. */
     long startMs;
@@ -63,11 +69,12 @@ final class WorkerFixture
         final List<GameType> types = new ArrayList<>(List.of(others));
         types.add(scriptedGames);
         counted = new InstanceCounters(counters);
-        worker = new WorkerAgent(0, 0, () -> nowNs, channel, new VersionLibrary(types), new InstanceHost(
+        host = new InstanceHost(
             limits, new StepLimits(() -> 0, Long.MAX_VALUE, Long.MAX_VALUE), channel.commands(), channel.toPlayers(),
             journal, new StoreClient(new StoreChannel(), 0), new EventSender(1, 1 << 16, this::epochMs).newRecorder(),
-            counted, failures::add), loading::add,
-            new Random(1), counters);
+            counted, failures::add);
+        worker = new WorkerAgent(
+            0, 0, () -> nowNs, channel, new VersionLibrary(types), host, loading::add, new Random(1), counters);
     }
 
     long epochMs()
