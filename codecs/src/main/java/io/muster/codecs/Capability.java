@@ -61,7 +61,10 @@ public enum Capability
     WHOLE_STARTS(8),
 
     /** Leavers that do not share the win of their teams, and hooks that wait for the ratings. */
-    FAIR_RESULTS(8);
+    FAIR_RESULTS(8),
+
+    /** A disconnected player stays in its party for as long as its game keeps its seat. */
+    PARTIES_OF_KEPT_SEATS(8);
 
     private final int level;
 

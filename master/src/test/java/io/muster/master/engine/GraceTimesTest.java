@@ -9,6 +9,7 @@ import io.muster.codecs.PartyChangedDecoder;
 import io.muster.codecs.PresencesFoundDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserMessageDecoder;
+import io.muster.codecs.player.Messages.AnswerPartyInvitation;
 import io.muster.codecs.player.Messages.CreateParty;
 import io.muster.codecs.player.Messages.InviteToParty;
 import io.muster.codecs.player.PlayerRequest;
@@ -70,7 +71,7 @@ class GraceTimesTest
     }
 
     @Test
-    void shouldTakeThePlayerOutOfItsPartyAfterTheGeneralTime()
+    void shouldTakeThePlayerOutOfItsPartyAfterTheGeneralTimeAtTheReleasedLevel()
     {
         start(Capability.GAME_GRACE_TIMES.level(), 12);
         playAndDetach(1, 60);
@@ -90,6 +91,54 @@ class GraceTimesTest
         session.send((it) -> it.resume(12, 1, 0));
         final List<String> told = session.receive(UserMessageDecoder.TEMPLATE_ID, GraceTimesTest::partyOf);
         assertEquals("GONE, 0 members", told.get(told.size() - 1));
+    }
+
+    @Test
+    void shouldKeepThePlayerInItsPartyAsLongAsItKeepsItsSeat()
+    {
+        leadBobAndDetach();
+
+        log.advance(20_000);
+        log.addRestoredReplica();
+        assertEquals("PROMOTED, 2 members", lastParty());
+        session.send((it) -> it.resume(12, 1, 0));
+        assertEquals("BACK, 2 members", lastParty());
+
+        session.send((it) -> it.detach(1, 12));
+        log.advance(59_900);
+        assertEquals("AWAY, 2 members", lastParty());
+        log.advance(100);
+        assertEquals("GONE, 1 members", lastParty());
+    }
+
+    @Test
+    void shouldLetAMemberLeadThatReturnsBeforeItsLapsedLeader()
+    {
+        leadBobAndDetach();
+        log.advance(5_000);
+        session.send((it) -> it.detach(2, 2));
+        log.advance(6_000);
+
+        session.send((it) -> it.resume(12, 2, 0));
+
+        assertEquals("PROMOTED, 2 members", lastParty());
+    }
+
+    private void leadBobAndDetach()
+    {
+        start(Capability.PARTIES_OF_KEPT_SEATS.level(), 12);
+        playAndDetach(1, 60);
+        session.send((it) -> it.resume(1, 1, 1).enter(2, 902, "bob"));
+        request(1, 2, new CreateParty());
+        request(1, 3, new InviteToParty().userId(2));
+        request(2, 1, new AnswerPartyInvitation().partyId(1).isAccepted(true));
+        session.send((it) -> it.detach(1, 1));
+    }
+
+    private String lastParty()
+    {
+        return session.receive(UserMessageDecoder.TEMPLATE_ID, GraceTimesTest::partyOf).stream()
+            .filter((it) -> !it.isEmpty()).toList().getLast();
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.function.IntConsumer;
 /**
  * Ends the waits for detached users. A user lasts for {@code master.grace}, but its game may give the seat another
  * time. A shorter time frees only the seat. With a longer time the user <em>lapses</em> after {@code master.grace}: it
- * is offline and in no party, and is removed when it loses the seat or that time ends.
+ * is offline, and is removed when it loses the seat or that time ends.
  */
 public final class GraceTimes
 {

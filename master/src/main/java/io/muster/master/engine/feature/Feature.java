@@ -108,7 +108,7 @@ public interface Feature
 
     /**
      * A user has been detached for {@code master.grace}, and stays only because its game keeps the seat for longer. For
-     * other players the user is gone. It may return, and may be sent messages.
+     * other players the user is offline. It may return, and may be sent messages.
      */
     default void onUserLapsed(final int user)
     {

@@ -60,10 +60,9 @@ final class Membership
         publisher.changed(party, change, users.id(user));
     }
 
-    /** Removes a member. @param change LEFT, KICKED, or GONE for a user that is about to be removed. */
-    void remove(final int user, final int party, final PartyChange change)
+    /** Removes a member. @param isGone true for a user that is about to be removed, and so gets no message. */
+    void remove(final int user, final int party, final PartyChange change, final boolean isGone)
     {
-        final boolean isGone = change == PartyChange.GONE && !users.isLapsed(user); // A lapsed user may return.
         tickets.end(party, RefusalCode.PARTY_CHANGED, isGone ? user : UserDirectory.NONE);
         members.remove(members.of(user));
         parties.joinData.remove(user);
@@ -84,6 +83,17 @@ final class Membership
         }
         clearReady(party);
         publisher.changed(party, change, users.id(user));
+    }
+
+    /** Lets a connected member lead instead of a lapsed user, for whom the party might wait an hour. */
+    void replaceLapsedLeader(final int party)
+    {
+        final int successor = successorIn(party);
+        if (users.isLapsed(users.byId(parties.leaderId(party))) && !members.isAway(successor))
+        {
+            parties.setLeader(party, members.userId(successor));
+            publisher.changed(party, PartyChange.PROMOTED, members.userId(successor));
+        }
     }
 
     /** Returns the oldest member that is connected, or else the oldest member. */

@@ -2,6 +2,7 @@ package io.muster.master.engine.party;
 
 import io.muster.codecs.AnswerPartyInvitationDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangePartyDecoder;
 import io.muster.codecs.ChatKind;
 import io.muster.codecs.CreatePartyDecoder;
@@ -267,6 +268,7 @@ public final class Parties implements SeatFeature
         {
             members.setAway(member, false);
             publisher.changed(parties.of(user), PartyChange.BACK, users.id(user));
+            membership.replaceLapsedLeader(parties.of(user));
         }
         else if (member != Slab.NONE)
         {
@@ -308,9 +310,13 @@ public final class Parties implements SeatFeature
     public void onUserLapsed(final int user)
     {
         final int party = parties.of(user);
-        if (party != PartyDirectory.NONE)
+        if (party != PartyDirectory.NONE && directories.settings().level().has(Capability.PARTIES_OF_KEPT_SEATS))
         {
-            membership.remove(user, party, PartyChange.GONE);
+            membership.replaceLapsedLeader(party);
+        }
+        else if (party != PartyDirectory.NONE)
+        {
+            membership.remove(user, party, PartyChange.GONE, false);
         }
     }
 
@@ -320,7 +326,7 @@ public final class Parties implements SeatFeature
         final int party = parties.of(user);
         if (party != PartyDirectory.NONE)
         {
-            membership.remove(user, party, PartyChange.GONE);
+            membership.remove(user, party, PartyChange.GONE, true);
         }
         invitations.removeAllOf(user);
     }

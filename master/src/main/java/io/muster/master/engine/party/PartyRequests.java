@@ -128,7 +128,7 @@ final class PartyRequests
 
         switch (request.action())
         {
-            case LEAVE -> membership.remove(user, party, PartyChange.LEFT);
+            case LEAVE -> membership.remove(user, party, PartyChange.LEFT, false);
             case READY -> setReady(user, party, true);
             case NOT_READY -> setReady(user, party, false);
             case CANCEL_TICKET -> tickets.cancel(party, user);
@@ -176,7 +176,7 @@ final class PartyRequests
         {
             drawCode(leader, party);
         }
-        membership.remove(user, party, PartyChange.KICKED);
+        membership.remove(user, party, PartyChange.KICKED, false);
         return RefusalCode.NONE;
     }
 
