@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,11 +26,16 @@ public final class ListingIndex
     public static final int SCAN_MAX = 10_000;
 
     private final Map<String, Map<String, Object>> fieldsByKey = new HashMap<>();
-    /** By the name of a number. An order is built when the first search needs it. */
-    private final Map<String, NavigableSet<Spot>> orders = new HashMap<>();
+    /** An order is built when the first search needs it. */
+    private final Map<Order, NavigableSet<Spot>> orders = new HashMap<>();
 
     /** By the name of a field and its value, the keys. Built when a search first names values of that field. */
     private final Map<String, Map<Object, Set<String>>> groups = new HashMap<>();
+
+    /** @param absent the number of an owner whose document lacks the field. */
+    private record Order(String name, Object absent)
+    {
+    }
 
     /** @param next the cursor of the next page, or an empty text. */
     public record Found(List<Spot> places, String next)
@@ -67,7 +73,7 @@ public final class ListingIndex
         }
     }
 
-    /** Returns some fields of a document. A field that it lacks is an empty text, which also counts as 0 and false. */
+    /** Returns some fields of a document. A field that it lacks is an empty text, which counts as its default. */
     public static Map<String, Object> fieldsOf(final Map<?, ?> document, final List<?> names)
     {
         return names.stream().map(Object::toString)
@@ -79,10 +85,10 @@ public final class ListingIndex
     {
         final Map<String, Object> old =
             fields == null ? fieldsByKey.remove(key) : fieldsByKey.put(key, Map.copyOf(fields));
-        orders.forEach((name, places) ->
+        orders.forEach((order, places) ->
         {
-            placeOf(key, old, name).ifPresent(places::remove);
-            placeOf(key, fields, name).ifPresent(places::add);
+            placeOf(key, old, order).ifPresent(places::remove);
+            placeOf(key, fields, order).ifPresent(places::add);
         });
         groups.forEach((name, keys) ->
         {
@@ -108,23 +114,25 @@ public final class ListingIndex
         return Collections.unmodifiableMap(fieldsByKey);
     }
 
-    private static Optional<Spot> placeOf(final String key, final Map<String, Object> fields, final String name)
+    private static Optional<Spot> placeOf(final String key, final Map<String, Object> fields, final Order order)
     {
-        return Optional.ofNullable(
-            fields != null && zeroed(fields.get(name)) instanceof Long number ? new Spot(number, key) : null);
+        return fields != null && orDefault(fields.get(order.name), order.absent) instanceof Long number ?
+            Optional.of(new Spot(number, key)) : Optional.empty();
     }
 
     /**
      * Returns a page. The search walks the order, or sorts the few owners that have the values of a condition.
      *
      * @param search has {@code order}, {@code isDescending}, {@code cursor}, {@code size} and {@code conditions}. A
-     *               condition is a field with a list of values, or with the two ends of a range.
+     *               condition is a field with a list of values, or with the two ends of a range. It may have
+     *               {@code defaults}, by the name of each field whose default is not 0, false or the empty text.
      */
     public Found find(final Map<?, ?> search)
     {
-        final String order = (String)search.get("order");
+        final Order order = new Order((String)search.get("order"), defaultOf(search, search.get("order")));
         final List<Set<String>> fewest = ((List<?>)search.get("conditions")).stream().map((it) -> (List<?>)it)
-            .filter((it) -> it.get(1) instanceof List).map((it) -> keysWith((String)it.get(0), (List<?>)it.get(1)))
+            .filter((it) -> it.get(1) instanceof List)
+            .map((it) -> keysWith((String)it.get(0), (List<?>)it.get(1), defaultOf(search, it.get(0))))
             .filter((it) -> sizeOf(it) <= SCAN_MAX).min(Comparator.comparingInt(ListingIndex::sizeOf)).orElse(null);
         final NavigableSet<Spot> all =
             orders.computeIfAbsent(order, (same) -> orderOf(order, fieldsByKey.keySet().stream()));
@@ -133,13 +141,13 @@ public final class ListingIndex
             walk(orderOf(order, fewest.stream().flatMap(Set::stream)), search, SCAN_MAX + 1);
     }
 
-    private NavigableSet<Spot> orderOf(final String name, final Stream<String> keys)
+    private NavigableSet<Spot> orderOf(final Order order, final Stream<String> keys)
     {
-        return keys.flatMap((it) -> placeOf(it, fieldsByKey.get(it), name).stream())
+        return keys.flatMap((it) -> placeOf(it, fieldsByKey.get(it), order).stream())
             .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private List<Set<String>> keysWith(final String name, final List<?> values)
+    private List<Set<String>> keysWith(final String name, final List<?> values, final Object absent)
     {
         final Map<Object, Set<String>> keys = groups.computeIfAbsent(name, (same) ->
         {
@@ -147,7 +155,7 @@ public final class ListingIndex
             fieldsByKey.forEach((key, fields) -> group(all, key, fields.get(name)));
             return all;
         });
-        return Stream.concat(values.stream(), Stream.of("")).distinct().filter((it) -> matches(it, values))
+        return Stream.concat(values.stream(), Stream.of("")).distinct().filter((it) -> matches(it, values, absent))
             .map((it) -> keys.getOrDefault(it, Set.of())).toList();
     }
 
@@ -159,11 +167,10 @@ public final class ListingIndex
     /** Walks the part of an order that the cursor and the ranges of its field leave. */
     private Found walk(final NavigableSet<Spot> rising, final Map<?, ?> search, final int passedMax)
     {
-        final List<?> conditions = (List<?>)search.get("conditions");
         final boolean isDescending = (Boolean)search.get("isDescending");
         long least = Long.MIN_VALUE;
         long most = Long.MAX_VALUE;
-        for (final Object it : conditions)
+        for (final Object it : (List<?>)search.get("conditions"))
         {
             if (it instanceof List<?> range && range.get(0).equals(search.get("order")) &&
                 range.get(1) instanceof Long from)
@@ -186,7 +193,7 @@ public final class ListingIndex
             {
                 break;
             }
-            final boolean fits = fits(fieldsByKey.get(place.key), conditions);
+            final boolean fits = fits(fieldsByKey.get(place.key), search);
             if (fits && found.size() == (Long)search.get("size"))
             {
                 return new Found(found, found.getLast().cursor());
@@ -212,24 +219,33 @@ public final class ListingIndex
         return new Spot(high.number, new String(key, 0, Math.min(key.length, shared + 1))).cursor();
     }
 
-    private static Object zeroed(final Object value)
+    /** Returns null for 0, false and the empty text. */
+    private static Object defaultOf(final Map<?, ?> search, final Object name)
     {
-        return "".equals(value) ? (Object)0L : value;
+        return search.get("defaults") instanceof Map<?, ?> defaults ? defaults.get(name) : null;
     }
 
-    private static boolean matches(final Object value, final List<?> values)
+    private static Object orDefault(final Object value, final Object absent)
     {
-        return values.contains(value) || "".equals(value) && (values.contains(0L) || values.contains(false));
+        return "".equals(value) ? Objects.requireNonNullElse(absent, 0L) : value;
     }
 
-    private static boolean fits(final Map<String, Object> fields, final List<?> conditions)
+    /** An empty text may also be a real value, so it matches both. The caller drops what does not fit. */
+    private static boolean matches(final Object value, final List<?> values, final Object absent)
     {
-        for (final Object it : conditions)
+        return values.contains(value) || "".equals(value) &&
+            (absent != null ? values.contains(absent) : values.contains(0L) || values.contains(false));
+    }
+
+    private static boolean fits(final Map<String, Object> fields, final Map<?, ?> search)
+    {
+        for (final Object it : (List<?>)search.get("conditions"))
         {
             final List<?> condition = (List<?>)it;
             final Object value = fields.get(condition.get(0));
-            if (condition.get(1) instanceof List<?> values ? value == null || !matches(value, values) :
-                !(zeroed(value) instanceof Long number) ||
+            final Object absent = defaultOf(search, condition.get(0));
+            if (condition.get(1) instanceof List<?> values ? value == null || !matches(value, values, absent) :
+                !(orDefault(value, absent) instanceof Long number) ||
                 number < (Long)condition.get(1) || number > (Long)condition.get(2))
             {
                 return false;

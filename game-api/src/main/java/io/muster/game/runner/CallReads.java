@@ -117,8 +117,19 @@ final class CallReads
     Object ask(final String word, final Object... arguments)
     {
         call.requireLevelSeven();
-        final String answer = fact(word + (arguments.length == 0 ? "" : " " + Json.print(List.of(arguments))));
+        final String answer = fact(questionOf(word, arguments));
         return answer.isEmpty() ? null : Json.parse(word, answer);
+    }
+
+    /** True if the input has the answer for {@link #ask}. */
+    boolean knows(final String word, final Object... arguments)
+    {
+        return input.scope().facts.apply(questionOf(word, arguments)) != null;
+    }
+
+    private static String questionOf(final String word, final Object... arguments)
+    {
+        return word + (arguments.length == 0 ? "" : " " + Json.print(List.of(arguments)));
     }
 
     /** Notes the use of the random numbers, which the world node keeps after a refusal. */

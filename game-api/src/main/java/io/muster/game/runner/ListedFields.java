@@ -76,6 +76,39 @@ final class ListedFields
             "cursor", terms.cursor(), "size", terms.size(), "conditions", conditions));
     }
 
+    /** Returns the defaults of the fields of a search, other than 0, false and the empty text, by stored names. */
+    Map<String, Object> defaultsOf(final Search.Terms<?> terms)
+    {
+        final Map<String, Object> initial = JsonValues.formOf(record).initial();
+        final Map<String, Object> defaults = new TreeMap<>();
+        Stream.concat(Stream.of(terms.order()), terms.conditions().stream().map((it) -> (String)it.getFirst()))
+            .forEach((name) ->
+            {
+                final Object[] constants = components.get(name).getType().getEnumConstants();
+                final Object value = initial.getOrDefault(name, constants == null ? "" : constants[0]);
+                defaults.put(storedNameOf(name), JsonValues.treeOf(comparable(value)));
+            });
+        defaults.values().removeAll(List.of(0L, false, ""));
+        return defaults;
+    }
+
+    /** True if a loaded value meets the conditions of a search. The index may be behind a save or a release. */
+    boolean meets(final Record value, final Search.Terms<?> terms)
+    {
+        final Map<String, Object> values = JsonValues.formOf(record).valuesOf(value);
+        return terms.conditions().stream().allMatch((it) ->
+        {
+            final Object own = comparable(values.get(it.getFirst()));
+            return it.size() == 2 ? own.equals(comparable(it.get(1))) :
+                (Long)own >= (Long)it.get(1) && (Long)own <= (Long)it.get(2);
+        });
+    }
+
+    private static Object comparable(final Object value)
+    {
+        return value instanceof final Number number ? (Object)number.longValue() : value;
+    }
+
     /** A document has a constant under the name that the constant had when the document was saved. */
     private List<?> valuesOf(final String name, final Object value)
     {

@@ -54,10 +54,19 @@ record OtherOwners(RunningCall call, CallReads reads)
         final String collection = SavedDocuments.collectionOf(terms.record());
         call.refuseUnless(terms.cursor().isEmpty() || ListingIndex.Spot.of(terms.cursor()) != null,
             "ARGUMENTS_INVALID", "the cursor is not that of a page");
-        final Map<?, ?> page = (Map<?, ?>)reads.ask("list", collection, ListedFields.of(terms.record()).treeOf(terms));
+        final ListedFields fields = ListedFields.of(terms.record());
+        final Map<String, Object> search = fields.treeOf(terms);
+        final Map<String, Object> defaults = fields.defaultsOf(terms);
+        // A call that 0.5 has captured has the answer to the search without defaults.
+        if (!defaults.isEmpty() && !reads.knows("list", collection, search))
+        {
+            search.put("defaults", defaults);
+        }
+        final Map<?, ?> page = (Map<?, ?>)reads.ask("list", collection, search);
         final Map<SharedOwner, T> found = new LinkedHashMap<>();
         ((Map<?, ?>)page.get("found")).forEach((key, text) ->
             found.put(ownerOf((String)key), valueOf(terms.record(), Saved.MAIN, (String)text)));
+        found.values().removeIf((it) -> !fields.meets(it, terms));
         return new SearchPage<>(found, (String)page.get("next"));
     }
 

@@ -14,6 +14,7 @@ import io.muster.game.service.Job;
 import io.muster.game.service.Notice;
 import io.muster.game.service.On;
 import io.muster.game.service.Service;
+import io.muster.game.shared.Listed;
 import io.muster.game.typed.Max;
 import io.muster.game.typed.Range;
 import io.muster.game.typed.TypedGameType;
@@ -128,6 +129,9 @@ final class BundleClasses extends ClassLoader
         if (saved != null)
         {
             shapes.savedClasses.put(name, file);
+            Stream.of(type.getRecordComponents()).filter((it) -> it.isAnnotationPresent(Listed.class)).forEach((it) ->
+                shapes.listed.computeIfAbsent(nameOf(saved.value(), oldest), (same) -> new ArrayList<>())
+                .add(it.getName()));
             shapes.declared.add(new Declared(Sort.DOCUMENT, List.of(nameOf(saved.value(), oldest)), saved.version(),
                 mark(), shapeOf(type, true), null));
         }

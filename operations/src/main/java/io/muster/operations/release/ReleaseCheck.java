@@ -51,6 +51,7 @@ public final class ReleaseCheck
         }
         compareStored();
         before.declared.stream().filter((it) -> !it.outlivesVersion()).forEach(this::compareOffered);
+        next.all(Sort.DOCUMENT).filter((it) -> next.listed.containsKey(it.name())).forEach(this::compareListed);
         compareWelcome();
         compareRules();
         before.games.forEach(this::compareGame);
@@ -204,6 +205,25 @@ public final class ReleaseCheck
         found.addAll(
             new ShapeComparison(ValueRoute.RESULT).run(client.label() + ", result", server.result(), client.result()));
         return found;
+    }
+
+    /** The index has the stored values of the owners that were saved with a listed record. It runs no game's code. */
+    private void compareListed(final Declared now)
+    {
+        final String remedy = "If shared owners have such documents, send each a record whose method saves it again";
+        final List<Declared> earlier = before.find(Sort.DOCUMENT, now.name());
+        if (!earlier.isEmpty() && !before.listed.containsKey(now.name()))
+        {
+            add(new ReleaseFinding(Harm.NOTE, now.label(),
+                "it gets its first @Listed, so a search misses the owners that have saved it until now", remedy));
+        }
+        else if (earlier.stream().anyMatch((was) -> was.version() < now.version()))
+        {
+            next.listed.get(now.name()).stream().map(now.value()::part)
+                .filter((field) -> field.names().stream().anyMatch((it) -> next.hasLiteral(now, it)))
+                .forEach((field) -> add(new ReleaseFinding(Harm.NOTE, now.label() + "." + field.storedName(),
+                "upgrade names this @Listed field, but a search selects and orders by its stored value", remedy)));
+        }
     }
 
     private void compareWelcome()

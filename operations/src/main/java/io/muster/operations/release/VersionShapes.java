@@ -6,6 +6,10 @@ import io.muster.game.typed.wire.GameShape;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.instruction.ConstantInstruction;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +34,9 @@ public final class VersionShapes
     final Map<String, String> games = new TreeMap<>();
     /** The class file of each {@code @Saved} record, by its binary name, with a character for each byte. */
     final Map<String, String> savedClasses = new HashMap<>();
+    /** The fields with {@code @Listed} of each {@code @Saved} record that has any, by its collection. */
+    final Map<String, List<String>> listed = new HashMap<>();
+
     /** The balance data, by paths such as {@code config/prices.json}. */
     final Map<String, String> configs = new TreeMap<>();
     /** A checksum of all files but the balance data. */
@@ -59,6 +66,7 @@ public final class VersionShapes
             all.declared.addAll(jar.declared);
             all.games.putAll(jar.games);
             all.savedClasses.putAll(jar.savedClasses);
+            all.listed.putAll(jar.listed);
             all.configs.putAll(jar.configs);
             all.codeChecksum += jar.codeChecksum;
             all.isOld |= jar.isOld;
@@ -121,6 +129,14 @@ public final class VersionShapes
     {
         return all(Declared.Sort.DOCUMENT).flatMap((it) -> it.value().paths(it.label()))
             .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** True if the code of a document's record has a text as a literal. The name of a field is in its pool anyway. */
+    boolean hasLiteral(final Declared document, final String text)
+    {
+        final ClassModel record = ClassFile.of().parse(savedClasses.get(document.value().name()).getBytes(ISO_8859_1));
+        return record.methods().stream().flatMap((it) -> it.code().stream()).flatMap(CodeModel::elementStream)
+            .anyMatch((it) -> it instanceof final ConstantInstruction load && text.equals(load.constantValue()));
     }
 
     /** True if the constant pool of a document's record has a text, as when its {@code upgrade} names a field. */

@@ -22,7 +22,7 @@ final class CompiledVersions
 {
     private static final String HEAD = """
         import io.muster.game.*; import io.muster.game.service.*; import io.muster.game.typed.*; import java.util.*;
-        @Service class Shop {
+        import io.muster.game.shared.*; @Service class Shop {
         """;
     private static final Pattern METHOD = Pattern.compile("(\\w+)\\(Call c(.*?)\\) \\{");
 

@@ -102,6 +102,12 @@ final class ListingCopy
         return search(() -> new ListedOwner(key, index.all().get(key)));
     }
 
+    /** Lets the next search look for lacking owners again. The shard of one may have been away. */
+    void forgetSearched()
+    {
+        parts.environment.searcher().execute(searched::clear);
+    }
+
     /**
      * Returns the owners that lack a field of a search, each with all names of the search among its fields. Their last
      * save may be of a release that did not list the field.

@@ -42,6 +42,7 @@ final class Listings
     private static final Retention CHANGES = new Retention(20_000, TimeUnit.DAYS.toMillis(1));
     /** The JSON of a page must fit into one fact. */
     private static final int PAGE_BYTES_MAX = 60_000;
+    private static final long REPAIR_WAIT_MS = 1_000;
     private static final ObjectReader TREES = Task.JSON.reader().with(DeserializationFeature.USE_LONG_FOR_INTS);
 
     private final Map<String, ListingCopy> copies = new HashMap<>();
@@ -143,18 +144,33 @@ final class Listings
     {
         final Map<?, ?> search = read(searchJson.getBytes(UTF_8), Map.class);
         final ListingCopy copy = copies.computeIfAbsent(collection, (same) -> new ListingCopy(parts, collection));
-        return copy.refresh().thenCompose((ignored) ->
-        {
-            copy.takeLacking(search).thenAccept((lacking) -> Futures.each(lacking, (it) -> repair(collection, it)));
-            return copy.find(search);
-        }).thenCompose((found) -> Futures.map(found.places(), (it) -> textOf(collection, it.key()).thenApply((text) ->
+        return copy.refresh()
+            .thenCompose((ignored) -> copy.takeLacking(search))
+            .thenCompose((lacking) -> lacking.isEmpty() ? Futures.DONE : repairAll(collection, copy, lacking))
+            .thenCompose((ignored) -> copy.find(search)).thenCompose((found) -> read(collection, copy, found));
+    }
+
+    private CompletableFuture<ObjectNode> read(
+        final String collection, final ListingCopy copy, final ListingIndex.Found found)
+    {
+        return Futures.map(found.places(), (it) -> textOf(collection, it.key()).thenApply((text) ->
         {
             if (text.isEmpty())
             {
                 copy.get(it.key()).thenAccept((known) -> repair(collection, known));
             }
             return text;
-        }).exceptionally((away) -> "")).thenApply((texts) -> pageOf(found.places(), texts, found.next())));
+        }).exceptionally((away) -> "")).thenApply((texts) -> pageOf(found.places(), texts, found.next()));
+    }
+
+    /** The search waits a moment, so that it is complete in a small market. A large market follows meanwhile. */
+    private CompletableFuture<Void> repairAll(
+        final String collection, final ListingCopy copy, final List<ListedOwner> lacking)
+    {
+        final CompletableFuture<Void> repaired =
+            Futures.each(lacking, (it) -> repair(collection, it)).thenRun(copy::forgetSearched);
+        return CompletableFuture.anyOf(repaired, parts.agent.pause(REPAIR_WAIT_MS))
+            .thenCompose((ignored) -> copy.refresh());
     }
 
     private CompletableFuture<Void> repair(final String collection, final ListedOwner known)
