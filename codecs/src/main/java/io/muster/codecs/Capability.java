@@ -64,7 +64,10 @@ public enum Capability
     FAIR_RESULTS(8),
 
     /** A disconnected player stays in its party for as long as its game keeps its seat. */
-    PARTIES_OF_KEPT_SEATS(8);
+    PARTIES_OF_KEPT_SEATS(8),
+
+    /** A document that a shared owner cannot give waits for an operator. */
+    RETURNED_DOCUMENTS(8);
 
     private final int level;
 

@@ -42,7 +42,11 @@ class SharedOwnersOnNodesTest
             @Callable Answer<Integer> store(Call call, long guild) {
                 return call.ask(SharedOwner.guild(guild), new Store()).giving(Relic.class, Saved.MAIN)
                     .paying("gold", 2); }
-            @On(Hook.ASKED) int onStore(Call call, Store store) { return call.about(call.owner()).members().size(); }
+            @Saved record Rune(int power) { }
+            @On(Hook.ASKED) int onStore(Call call, Store store) {
+                call.save("forged", new Rune(3));
+                return call.about(call.owner()).members().size(); }
+            @Callable int power(Call call) { return call.load(Rune.class, "forged").power(); }
             @Callable String about(Call call, long id) {
                 AccountView it = call.about(id);
                 return String.join(" ", it.name(), "" + it.friends().contains(call.accountId()),
@@ -86,6 +90,7 @@ class SharedOwnersOnNodesTest
             resultOf(ada.guild().disband());
 
             awaitAbout(ada, bob, "VaultBob true 0 [] 0 Optional[40] Optional.empty Optional[Relic[age=9]]");
+            players.await(() -> resultOf(ada.services().call("vault.power", "{}")).equals("3"));
             final Throwable refusal =
                 assertThrows(CompletionException.class, () -> resultOf(bob.services().call("vault.store", store)));
             assertEquals(RefusalCode.RECEIVER_UNKNOWN, ((CallRefusedException)refusal.getCause()).code());

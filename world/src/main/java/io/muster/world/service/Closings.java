@@ -52,7 +52,7 @@ record Closings(ServiceParts parts, Consumer<String> warnings)
     {
         return Futures.each(all, (it) ->
             it.trigger() == null && it.task().kind() != Task.Sort.ARRIVED || it.task().account() == 0 ? Futures.DONE :
-            (it.trigger() == null ? parts.gifts.giveBack(it.task().account(), it.task()) :
+            (it.trigger() == null ? parts.gifts.giveBack(it.task().account(), accountId, it.task()) :
             parts.inboxes.giveBack(it.task().account(), accountId, it.task()))
             .thenCompose((ignored) -> parts.commit(accountId, Books.delete(it.document()))))
             .thenRun(() -> all.stream().filter((it) -> it.trigger() == Trigger.ACCOUNT_DELETED)

@@ -1,7 +1,9 @@
 package io.muster.world.service;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.game.limit.CallRules;
 import io.muster.world.store.Change;
@@ -28,15 +30,28 @@ record Gifts(ServiceParts parts)
     }
 
     /** The gift to a deleted account returns. */
-    CompletableFuture<Boolean> send(final long sender, final Task gift)
+    CompletableFuture<?> send(final long sender, final Task gift)
     {
         return parts.inboxes.add(gift.account(), gift.as(Task.Sort.ARRIVED, gift.id(), sender))
-            .thenCompose((isTaken) -> isTaken ? Futures.of(true) : giveBack(sender, gift));
+            .thenCompose((isTaken) -> isTaken ? Futures.DONE : giveBack(sender, gift.account(), gift));
     }
 
-    CompletableFuture<Boolean> giveBack(final long sender, final Task gift)
+    CompletableFuture<Void> giveBack(final long sender, final long receiver, final Task gift)
     {
-        return parts.inboxes.add(sender, gift.as(Task.Sort.ARRIVED, -gift.id(), 0));
+        return isUnwatched(sender) && canSetAside() ? parts.inboxes.giveBack(sender, receiver, gift) :
+            parts.inboxes.add(sender, gift.as(Task.Sort.ARRIVED, -gift.id(), 0)).thenApply((ignored) -> null);
+    }
+
+    /** True for an owner such as a closed lot, where nobody would see goods that return. A guild has its members. */
+    static boolean isUnwatched(final long owner)
+    {
+        return Owners.isShared(owner) && Owners.guildIdOf(owner) == 0;
+    }
+
+    /** A node below level 8 would take a returned document for a send. */
+    boolean canSetAside()
+    {
+        return parts.outbox.rules().has(Capability.RETURNED_DOCUMENTS);
     }
 
     /** Moves a document from the inbox into its collection. @return NONE if the task is over. */

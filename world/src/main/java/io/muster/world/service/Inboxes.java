@@ -48,8 +48,8 @@ final class Inboxes
     }
 
     /**
-     * Keeps a send or a credit at its sender until an operator decides. It is not applied by itself, since only the
-     * studio knows if a record is an item or an attack.
+     * Keeps a send, a credit or a gift at its sender until an operator decides. It is not applied by itself, since
+     * only the studio knows if a record is an item or an attack.
      */
     CompletableFuture<Void> giveBack(final long sender, final long receiver, final Task work)
     {

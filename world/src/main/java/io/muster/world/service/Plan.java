@@ -230,6 +230,12 @@ final class Plan
             account : owner;
     }
 
+    /** True if what an account cannot get shall wait for an operator. */
+    boolean setsAside(final long account)
+    {
+        return receiverOf(account) != account && Gifts.isUnwatched(call.request.owner());
+    }
+
     void later(
         final Task.Sort kind, final long account, final String name, final String text, final Task.Terms terms)
     {
@@ -281,7 +287,8 @@ final class Plan
     private void credit(final long account, final SortedMap<String, Long> amounts)
     {
         final String next = amounts.keySet().stream().skip(StoreLimits.CHANGES_MAX).findFirst().orElse(null);
-        later(Task.Sort.CREDIT, receiverOf(account),
+        later(setsAside(account) ? Task.Sort.RETURNED : Task.Sort.CREDIT,
+            setsAside(account) ? account : receiverOf(account),
             "", call.label, new Task.Terms(next == null ? amounts : amounts.headMap(next), null));
         if (next != null)
         {

@@ -80,7 +80,9 @@ final class SharedEffects
         forgetGiver(it);
         if (it.account() != 0)
         {
-            plan.later(parts.gifts.taskOf(call.id, plan.receiverOf(it.account()), Goods.Paper.of(it)));
+            final Task gift = parts.gifts.taskOf(call.id, plan.receiverOf(it.account()), Goods.Paper.of(it));
+            plan.later(plan.setsAside(it.account()) && parts.gifts.canSetAside() ?
+                gift.as(Task.Sort.RETURNED, gift.id(), it.account()) : gift);
         }
     }
 

@@ -80,7 +80,7 @@ record Task(
          */
         RUN,
 
-        /** A SEND or a CREDIT that the account cannot get. It goes into the owner's inbox, and waits there. */
+        /** A SEND, CREDIT or GIFT that the account cannot get. It goes into the owner's inbox, and waits there. */
         RETURNED,
 
         /** Has the time of the earliest work in the owner's inbox. */
@@ -205,6 +205,12 @@ record Task(
     String called()
     {
         return name.substring(name.indexOf(' ') + 1);
+    }
+
+    /** True for a returned GIFT. Its name begins with a collection, and that of a send with its trigger in capitals. */
+    boolean returnsDocument()
+    {
+        return kind == Sort.RETURNED && terms == null && !Character.isUpperCase(name.charAt(0));
     }
 
     /** Returns the same contents as new work for another owner. */

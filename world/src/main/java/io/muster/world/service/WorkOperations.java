@@ -106,7 +106,7 @@ public final class WorkOperations
                 case "hook" -> work.trigger().name();
                 case "delivery" -> task.kind().name();
                 case "request", "document" -> task.name();
-                default -> task.terms() == null ? work.task().called() : task.text();
+                default -> task.returnsDocument() ? task.name() : task.terms() == null ? task.called() : task.text();
             }).put("state", work.hasFailed() ? "failed" : task.delays() > 0 ? "delayed" : "scheduled")
             .put("attempts", task.delays());
         if (work.dueMs() != StoredTask.NEVER_MS)
@@ -179,8 +179,9 @@ public final class WorkOperations
         {
             return List.of(task.credit(owner, task.terms().given()).put(parts.nowMs()));
         }
+        final Task.Sort applied = task.returnsDocument() ? Task.Sort.ARRIVED : Task.Sort.RUN;
         return !work.isInInbox() ? List.of(work.put(task, parts.nowMs())) : List.of(Inboxes.alarm(0),
-            work.put(task.kind() == Task.Sort.RETURNED ? task.as(Task.Sort.RUN, task.id(), 0) : task, parts.nowMs()));
+            work.put(task.kind() == Task.Sort.RETURNED ? task.as(applied, task.id(), 0) : task, parts.nowMs()));
     }
 
     /** Drops work. An offer or a question is refunded, and a job goes on at its next time. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.Owners;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.game.Saved;
 import io.muster.game.runner.JsonValues;
 import io.muster.game.service.Call;
@@ -19,6 +20,8 @@ import io.muster.game.shared.SearchPage;
 import io.muster.game.shared.SharedOwner;
 import io.muster.world.service.OwnerSample;
 import io.muster.world.service.Reply;
+import io.muster.world.store.Change;
+import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,6 +43,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class SharedOwnersTest
 {
     private static final long BOB = 7;
+    private static final long MISSING = 4_711_000;
 
     private final ServedWorld served = new ServedWorld(Stall.class);
     private final long ada = served.ada;
@@ -226,6 +230,147 @@ class SharedOwnersTest
         served.release(Stall.class);
 
         served.await(() -> served.call("stall.prices").replace("\"", "").equals("[4,2]"));
+    }
+
+    enum Grade
+    {
+        PLAIN, FINE
+    }
+
+    @Saved("stock")
+    record NewerStock(@Listed long price, @Listed int count, @Listed Grade grade, @Listed String label)
+    {
+        static NewerStock initial()
+        {
+            return new NewerStock(0, 2, Grade.PLAIN, "none");
+        }
+    }
+
+    @Service("newer")
+    static final class NewerStall
+    {
+        @Callable
+        Answer<Void> open(final Call call, final long stall, final int count)
+        {
+            return call.ask(SharedOwner.of("stall", stall), new Open(stall, count));
+        }
+
+        @On(Hook.ASKED)
+        void onOpen(final Call call, final Open open)
+        {
+            call.save(new NewerStock(open.price, open.count, Grade.FINE, ""));
+        }
+
+        /** Returns the stalls that each of several searches finds. */
+        @Callable
+        String find(final Call call)
+        {
+            return Stream.of(byCount(), byCount().where("count", 2, 99), byCount().where("count", 0),
+                byCount().where("grade", Grade.PLAIN), byCount().where("label", "none"), byCount().where("label", ""))
+                .map((it) -> call.list(it).found().keySet().stream().map(SharedOwner::id).collect(Collectors.joining()))
+                .collect(Collectors.joining("|"));
+        }
+
+        private static Search<NewerStock> byCount()
+        {
+            return Search.of(NewerStock.class, "count");
+        }
+    }
+
+    @Test
+    void shouldSearchOldOwnersByTheDefaultsOfNewFieldsAlsoAfterARollback()
+    {
+        served.release(OlderStall.class);
+        served.call("older.open", 1);
+        served.release(NewerStall.class);
+        served.call("newer.open", 2, 1);
+        served.call("newer.open", 3, 3);
+        served.world.run(100);
+        assertEquals("\"213|13||1|1|23\"", served.call("newer.find"));
+
+        served.release(OlderStall.class);
+        LongStream.of(3, 4).forEach((it) -> served.call("older.open", it));
+        served.release(NewerStall.class);
+
+        assertEquals("\"2143|143||14|14|23\"", served.call("newer.find"));
+    }
+
+    record Payout(long to)
+    {
+    }
+
+    @Service("lot")
+    static final class Lot
+    {
+        @Callable
+        void close(final Call call, final long to)
+        {
+            call.send(SharedOwner.of("lot", 1), new Payout(to));
+        }
+
+        @On(Hook.TIMER)
+        void onPayout(final Call call, final Payout payout)
+        {
+            call.grant("gold", 90);
+            call.save("sword", new Sword(3));
+            call.transfer(payout.to, "gold", 90);
+            call.give(payout.to, Sword.class, "sword");
+        }
+    }
+
+    @Test
+    void shouldListWhatALotOwesToAMissingAccountUntilAnOperatorDecides()
+    {
+        final long lot = Owners.ofShared("lot/1");
+        served.release(Lot.class);
+        served.store.bans().remove(MISSING);
+
+        served.call("lot.close", MISSING);
+
+        served.await(() -> failed().size() == 2);
+        assertEquals(List.of("returned", "returned"), failed().findValuesAsText("kind"));
+        assertEquals(List.of(0L, 0L), List.of(served.balance(lot, "gold"), swordsOf(lot).count()));
+        failed().findValuesAsText("id").forEach((id) -> served.resultOf(served.services().work().retry(0, id)));
+        served.await(() -> served.balance(lot, "gold") == 90 && swordsOf(lot).count() == 1 && failed().isEmpty());
+    }
+
+    @Service("farewell")
+    static final class Farewell
+    {
+        @On(Hook.ACCOUNT_DELETED)
+        void withdraw(final Call call)
+        {
+            call.list(Search.of(Stock.class, "price").where("price", call.accountId())).found().keySet()
+                .forEach((it) -> call.send(it, new Sweep()));
+        }
+    }
+
+    @Test
+    void shouldLetTheHookOfADeletedAccountWithdrawItsLots()
+    {
+        served.release(Stall.class, Farewell.class);
+        served.call("stall.open", 1, BOB, 1);
+        served.world.run(100);
+
+        served.resultOf(served.services().hooks().settle(BOB));
+
+        served.await(() -> served.balance(Owners.ofShared("stall/1"), "stall/1") == 1);
+    }
+
+    @Test
+    void shouldGiveTheLastLeaderAllThatServicesHaveSavedForAGuild()
+    {
+        final long guild = Owners.ofGuild(5);
+        served.resultOf(served.store.rows().commit(Commit.of(guild, Stream.of("sword/rune", "sword/main", "guild/motto")
+            .map((it) -> Change.put(Keyword.of(it.split("/")[0]), it.split("/")[1], StoreLimits.ABSENT,
+            "{\"edge\":3}".getBytes(UTF_8))).toArray(Change[]::new))));
+
+        served.resultOf(served.services().hooks().onDisbanded(5, ada));
+        served.resultOf(served.services().hooks().onDisbanded(5, ada));
+
+        served.await(() -> swordsOf(ada).count() == 2);
+        assertEquals(List.of("guild-5", "rune"), served.store.rows().peek(ada).documents().stream()
+            .filter((it) -> !StoreLimits.isInternal(it.collection())).map(Document::name).sorted().toList());
     }
 
     @Test
