@@ -27,7 +27,7 @@ final class Auctions
 
     /** A bid of the price buys at once. A lot that has closed has the seller 0. */
     @Saved
-    record Lot(long seller, Rune rune, @Listed int price, int bid, long bidder, long endsMs)
+    record Lot(@Listed long seller, Rune rune, @Listed int price, int bid, long bidder, long endsMs)
     {
         static Lot initial()
         {
@@ -61,6 +61,10 @@ final class Auctions
     }
 
     record Expiry()
+    {
+    }
+
+    record SellerDeleted()
     {
     }
 
@@ -134,6 +138,22 @@ final class Auctions
     {
         final Lot lot = call.load(Lot.class);
         close(call, lot.bid > 0 ? lot.bidder : lot.seller, lot.seller, lot.bid);
+    }
+
+    @On(Hook.ACCOUNT_DELETED)
+    void withdrawLots(final Call call)
+    {
+        call.list(Search.of(Lot.class, "price").where("seller", call.accountId()).size(Search.SIZE_MAX))
+            .found().keySet().forEach((lot) -> call.send(lot, new SellerDeleted()));
+    }
+
+    /** The rune is erased with its seller's account. */
+    @On(Hook.TIMER)
+    void onSellerDeleted(final Call call, final SellerDeleted deleted)
+    {
+        final Lot lot = call.load(Lot.class);
+        call.loadAll(Rune.class).keySet().forEach((name) -> call.delete(Rune.class, name));
+        close(call, lot.seller, lot.bidder, lot.bid);
     }
 
     private static void close(final Call call, final long runeTo, final long goldTo, final long gold)

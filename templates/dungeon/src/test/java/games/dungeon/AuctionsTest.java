@@ -71,6 +71,17 @@ class AuctionsTest
         assertEquals(List.of("60 gold, 1 runes", "60 gold, 0 runes"), List.of(holdingsOf(ANN), holdingsOf(BOB)));
     }
 
+    @Test
+    void shouldWithdrawTheLotOfADeletedSellerAndRefundItsBidder()
+    {
+        bid(BOB, 20);
+
+        services.run(ANN, house::withdrawLots);
+
+        assertEquals("GONE", assertThrows(CallRefusal.class, () -> bid(CLEO, 50)).code());
+        assertEquals(List.of("60 gold, 0 runes", "60 gold, 0 runes"), List.of(holdingsOf(BOB), holdingsOf(CLEO)));
+    }
+
     private boolean bid(final long accountId, final int gold)
     {
         return services.ask(accountId, (call) -> house.bid(call, lot, gold));
