@@ -15,6 +15,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.JsonFile;
 import io.muster.node.text.TextFile;
@@ -274,29 +275,29 @@ final class SettingsFile
             catch (final MalformedURLException | IllegalArgumentException notUrl)
             {
                 final Path file = parent.resolveSibling(name);
-                return candidates(file).isEmpty() ? library(context, file + ": " + problemOf(file),
-                    (options) -> ConfigFactory.parseResourcesAnySyntax(name, options)) : files(context, file);
+                return candidates(file).isEmpty() ? library(file + ": " + problemOf(file),
+                    (options) -> ConfigFactory.parseResourcesAnySyntax(name, options)) : files(file);
             }
         }
 
         @Override
         public ConfigObject includeFile(final ConfigIncludeContext context, final File file)
         {
-            return files(context, file.toPath());
+            return files(file.toPath());
         }
 
         @Override
         public ConfigObject includeURL(final ConfigIncludeContext context, final URL url)
         {
             return url.getProtocol().equals("file") ?
-                files(context, Path.of(URLDecoder.decode(url.getPath().replace("+", "%2B"), StandardCharsets.UTF_8))) :
-                library(context, url + ": it cannot be loaded", (options) -> ConfigFactory.parseURL(url, options));
+                files(Path.of(URLDecoder.decode(url.getPath().replace("+", "%2B"), StandardCharsets.UTF_8))) :
+                library(url + ": it cannot be loaded", (options) -> ConfigFactory.parseURL(url, options));
         }
 
         @Override
         public ConfigObject includeResources(final ConfigIncludeContext context, final String name)
         {
-            return library(context, name + ": it is not on the class path",
+            return library(name + ": it is not on the class path",
                 (options) -> ConfigFactory.parseResourcesAnySyntax(name, options));
         }
 
@@ -308,12 +309,12 @@ final class SettingsFile
             return extended.isEmpty() && isReadable(file) ? List.of(file) : extended;
         }
 
-        private ConfigObject files(final ConfigIncludeContext context, final Path named)
+        private ConfigObject files(final Path named)
         {
             final List<Path> files = candidates(named);
             if (files.isEmpty())
             {
-                return skip(context, named + ": " + problemOf(named));
+                throw refusal(named + ": " + problemOf(named));
             }
             Config config = ConfigFactory.empty();
             for (final Path file : files)
@@ -327,8 +328,7 @@ final class SettingsFile
             return config.root();
         }
 
-        private ConfigObject library(
-            final ConfigIncludeContext context, final String problem, final Function<ConfigParseOptions, Config> parser)
+        private ConfigObject library(final String problem, final Function<ConfigParseOptions, Config> parser)
         {
             try
             {
@@ -336,18 +336,13 @@ final class SettingsFile
             }
             catch (final ConfigException.IO ex)
             {
-                return skip(context, problem);
+                throw refusal(problem);
             }
         }
 
-        private ConfigObject skip(final ConfigIncludeContext context, final String problem)
+        private CodedException refusal(final String problem)
         {
-            if (!context.parseOptions().getAllowMissing())
-            {
-                throw ErrorCode.CONFIG_MALFORMED.exception(parent + ": cannot include " + problem);
-            }
-            warnings.accept(ErrorCode.INCLUDE_SKIPPED.code() + " " + parent + ": skipped the include " + problem);
-            return ConfigFactory.empty().root();
+            return ErrorCode.CONFIG_MALFORMED.exception(parent + ": cannot include " + problem);
         }
     }
 }

@@ -129,14 +129,14 @@ class SettingsFileTest
     }
 
     @Test
-    void shouldWarnOfAnIncludeThatIsSkipped() throws IOException
+    void shouldRefuseAnIncludeThatIsMissing() throws IOException
     {
         file("shared.conf", "a.count = 7");
-        final Path main = file("a.conf", "include \"shared\"\n\ninclude \"absent.conf\"\ninclude classpath(\"none\")");
 
-        assertTrue(valuesOf(main).startsWith("a.count=7 "));
-        assertEquals(List.of("M0930 a.conf: skipped the include absent.conf: it does not exist",
-            "M0930 a.conf: skipped the include none: it is not on the class path"), warnings);
+        assertTrue(valuesOf(file("a.conf", "include \"shared\"")).startsWith("a.count=7 "));
+        expectRefusal("M0102 a.conf: cannot include absent.conf: it does not", "a.conf", "include \"absent.conf\"");
+        expectRefusal("M0102 a.conf: cannot include none: it does not exist", "a.conf", "include file(\"none\")");
+        expectRefusal("M0102 a.conf: cannot include none: it is not on the", "a.conf", "include classpath(\"none\")");
         expectRefusal("M0102 a.conf: cannot include absent.conf", "a.conf", "include required(\"absent.conf\")");
         expectRefusal("M0102 a.conf: a.conf includes itself", "a.conf", "include \"a.conf\"");
     }
