@@ -5,6 +5,7 @@ import io.muster.game.json.JsonText;
 import io.muster.node.error.ErrorCode;
 
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Finds numbers with a comma in them, such as {@code [1,000, 2,500]}, which JSON reads as several. A game node must
@@ -12,9 +13,14 @@ import java.util.Optional;
  */
 final class SplitNumbers
 {
+    /** Numbers without a space between them that are also one number, with thousands or with a decimal comma. */
+    private static final Pattern ONE_NUMBER = Pattern.compile("-?([1-9][0-9]{0,2}(,[0-9]{3}){1,6}(\\.[0-9]+)?|" +
+        "(0|[1-9][0-9]*|[1-9][0-9]{0,2}(\\.[0-9]{3}){1,6}),[0-9]+)");
+
     private final JsonText text;
     private JsonException doubt;
     private String number = "";
+    private int numberLine;
     private long numberEnd;
     /** The first place in the present list that looks like one number, such as 2,500 or 0,5. */
     private JsonException group;
@@ -24,6 +30,13 @@ final class SplitNumbers
     private JsonException split;
     private boolean isSurelySplit;
     private boolean isPadded;
+
+    /** The numbers since the last space. */
+    private final StringBuilder run = new StringBuilder();
+    /** The first run of the present list that is also one number. */
+    private JsonException ambiguity;
+    /** True if a run of the present list can only be several numbers, such as a row of a table. */
+    private boolean hasRow;
 
     private SplitNumbers(final JsonText text)
     {
@@ -62,6 +75,13 @@ final class SplitNumbers
                 {
                     throw ErrorCode.VERSION_INVALID.exception(split.getMessage());
                 }
+                endRun();
+                if (ambiguity != null && hasSpacedComma && !hasRow)
+                {
+                    throw ErrorCode.VERSION_INVALID.exception(ambiguity.getMessage());
+                }
+                ambiguity = null;
+                hasRow = false;
                 doubt = doubt == null && hasSpacedComma ? group : doubt;
                 number = "";
                 group = null;
@@ -93,7 +113,27 @@ final class SplitNumbers
                 number + "," + next + " is read as two numbers; if that is meant, write a space after the comma");
         }
         hasSpacedComma |= !number.isEmpty() && !isAdjacent;
+        if (!isAdjacent)
+        {
+            endRun();
+        }
+        run.append(run.isEmpty() ? "" : ",").append(next);
         number = next;
+        numberLine = text.line();
         numberEnd = text.offset() + next.length();
+    }
+
+    private void endRun()
+    {
+        if (!ONE_NUMBER.matcher(run).matches())
+        {
+            hasRow |= run.indexOf(",") >= 0;
+        }
+        else if (ambiguity == null)
+        {
+            ambiguity = text.error(numberLine, JsonText.shortened(run.toString()) + " is ambiguous; write one " +
+                "number as 1500 or 1.5, and several with a space after each comma");
+        }
+        run.setLength(0);
     }
 }

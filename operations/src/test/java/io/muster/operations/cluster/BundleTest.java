@@ -76,6 +76,10 @@ class BundleTest
         config/a.json     | {"a": [1,000, 2,500]} | config/a.json:1: 000 is no number of JSON
         config/a.json     | {"a": [0,05]}         | config/a.json:1: 05 is no number of JSON
         config/a.json     | {"a": [1,05, 2,5]}    | config/a.json:1: 05 is no number of JSON
+        config/a.json     | [1,500, 2,500]        | config/a.json:1: 1,500 is ambiguous
+        config/a.json     | [900, 1,250,500.5]    | config/a.json:1: 1,250,500.5 is ambiguous
+        config/a.json     | [1, 1,5, 2]           | config/a.json:1: 1,5 is ambiguous
+        config/a.json     | [-0,5, 1.200,5]       | config/a.json:1: -0,5 is ambiguous
         queues/duel.json  | {"game": "duel",                            | queues/duel.json:
         """)
     void shouldNameTheFileOfAnInvalidDefinition(final String file, final String text, final String cause)
@@ -88,7 +92,9 @@ class BundleTest
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        [1,500, 2,500]        | M0932 config/a.json:1: 1,500 is read as two numbers
+        [1,500, 2,5,7]        | M0932 config/a.json:1: 1,500 is read as two numbers
+        [1,2,2, 2,1,2, 1,1]   | ''
+        [1,500]               | ''
         [[9,05], [18,00]]     | M0932 config/a.json:1: 05 is no number of JSON
         [050,100,025]         | M0932 config/a.json:1: 050 is no number of JSON
         [08,09]               | M0932 config/a.json:1: 08 is no number of JSON
