@@ -18,7 +18,6 @@ import io.vertx.openapi.validation.ValidatableRequest;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +62,7 @@ record RequestContents(Map<String, String> parameters, JsonNode body)
             final String text =
                 bytes == null ? "" : TextFile.decode("body", bytes.getBytes(), ErrorCode.CONFIG_MALFORMED);
 
-            return text.isBlank() ? MissingNode.getInstance() : new JsonFile(Path.of("body"), text).as(JsonNode.class);
+            return text.isBlank() ? MissingNode.getInstance() : new JsonFile("body", text).asTree(JsonNode.class);
         }
         catch (final CodedException ex)
         {

@@ -14,7 +14,7 @@ class JsonArgumentTest
     @CsvSource(delimiter = '|', textBlock = """
         {"gems": 500,}                           | {"gems":500}
         {"$schema": "a", "gems": 5e2} # an order | {"gems":500}
-        {"a/b": [{"0": 45.0}, 2.0, 0.5, 1.000]}  | {"a/b":[{"0":45},2,0.5,1.0]}
+        {"a/b": [{"0": 45.0}, 2.0, 0.5, 1.000]}  | {"a/b":[{"0":45},2,0.5,1.000]}
         {"id": 9007199254740993.0}               | {"id":9007199254740993}
         """)
     void shouldReadTheSpellingsOfFiles(final String text, final String expected)

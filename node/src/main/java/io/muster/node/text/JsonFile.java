@@ -1,6 +1,7 @@
 package io.muster.node.text;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -12,7 +13,12 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.game.json.JsonException;
 import io.muster.game.json.JsonText;
 import io.muster.node.error.CodedException;
@@ -20,6 +26,7 @@ import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -163,6 +170,44 @@ public final class JsonFile
         catch (final JsonProcessingException ex)
         {
             throw malformed("", "a number or a name is too large");
+        }
+    }
+
+    /**
+     * Does the same for a tree whose reader is another process. A number such as 45.0 becomes 45, which fits every type
+     * of number. A number such as 1.000 keeps its digits, so that nobody takes it for a whole number later.
+     */
+    public <T extends JsonNode> T asTree(final Class<T> type)
+    {
+        final T tree = as(type);
+        for (final Value value : values.values())
+        {
+            if (value.token == JsonToken.VALUE_NUMBER_FLOAT && !value.pointer.isEmpty())
+            {
+                final DecimalNode number = DecimalNode.valueOf(new BigDecimal(value.text));
+                if (JsonText.mayHaveThousands(value.text))
+                {
+                    set(tree, JsonPointer.compile(value.pointer), number);
+                }
+                else if (number.canConvertToExactIntegral() && number.canConvertToLong())
+                {
+                    set(tree, JsonPointer.compile(value.pointer), number.canConvertToInt() ?
+                        IntNode.valueOf(number.intValue()) : LongNode.valueOf(number.longValue()));
+                }
+            }
+        }
+        return tree;
+    }
+
+    private static void set(final JsonNode tree, final JsonPointer place, final JsonNode value)
+    {
+        if (tree.at(place.head()) instanceof ArrayNode list)
+        {
+            list.set(place.last().getMatchingIndex(), value);
+        }
+        else
+        {
+            ((ObjectNode)tree.at(place.head())).set(place.last().getMatchingProperty(), value);
         }
     }
 
