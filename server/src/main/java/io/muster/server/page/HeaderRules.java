@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The rules of a file {@code _headers}, in the syntax of Netlify and Cloudflare Pages. Immutable. */
-final class HeaderRules
+public final class HeaderRules
 {
     static final String FILE = "_headers";
     /** Netlify asks for these passwords. Muster does not, so it must not serve the paths. */
@@ -30,6 +31,15 @@ final class HeaderRules
     private static final Pattern HEADER = Pattern.compile("([\\w-]+)\\s*:\\s*([\\t -~]*)|!\\s*([\\w-]+)");
     private static final Pattern WILDCARD = Pattern.compile("\\*+|:[A-Za-z]\\w*");
 
+    /** Comments of other languages. Without a space, two slashes may begin a wrong path. */
+    private static final Pattern FOREIGN_COMMENT = Pattern.compile("//+(\\s.*)?|/\\*.*\\s.*\\*/");
+    /** A text in quotes, or the start of a comment behind a path or a value. */
+    private static final Pattern LATE_COMMENT = Pattern.compile("\"[^\"]*+\"|(?<=[^:\\s])(\\s++(?:#|//\\s))");
+    /** A source of a policy, which would pass for a header with the name of its scheme. */
+    private static final Pattern SOURCE = Pattern.compile("(?i)(https?|wss?)://.*|(data|blob):.*");
+    /** A query, braces, a second path, or a header on the same line. The name of a file may have spaces. */
+    private static final Pattern NO_PATH = Pattern.compile("[?#{}\\\\]|:$|\\*,?\\s|\\s[/*]|\\s[\\w-]+:");
+
     /** The server frames its replies itself. */
     private static final Pattern REFUSED = Pattern.compile(
         "content-length|content-range|transfer-encoding|connection|keep-alive|upgrade|trailer|etag|date");
@@ -38,6 +48,35 @@ final class HeaderRules
         "content-(type|encoding|disposition)|cross-origin-.*|access-control-allow-origin|x-frame-options");
 
     private final List<Rule> rules = new ArrayList<>();
+
+    /** The state of the constructor, which reads the lines. */
+    private static final class Reading
+    {
+        final Map<Integer, String> problems = new TreeMap<>();
+        /** Null after a wrong path: the next headers belong to that, and not to the rule before it. */
+        Rule rule;
+        int pathIndent;
+        /** The line of the rule's path until another line follows; otherwise 0. */
+        int barePath;
+        /** The indent of the previous line if that belongs to a header, and is deeper than its path; otherwise 0. */
+        int headerIndent;
+
+        void ignore(final int line, final String cause)
+        {
+            problems.put(line, "has no effect: " + cause);
+        }
+
+        void endRule()
+        {
+            if (barePath > 0)
+            {
+                ignore(barePath, "no header follows the path");
+            }
+            barePath = 0;
+            headerIndent = 0;
+            rule = null;
+        }
+    }
 
     /** @param value null to remove the header. */
     private record Header(String name, String value)
@@ -49,47 +88,85 @@ final class HeaderRules
     {
     }
 
-    /** @param warnings receives a sentence for each of the first lines without an effect. */
-    HeaderRules(final String text, final Consumer<String> warnings)
+    /** @param warnings receives a sentence for each of the first lines without an effect, or with a doubtful one. */
+    public HeaderRules(final String text, final Consumer<String> warnings)
     {
-        final List<String> problems = new ArrayList<>();
+        final Reading reading = new Reading();
         final String[] lines = text.split("\r\n?|\n");
-        Rule rule = null;
         for (int i = 0; i < lines.length; i++)
         {
             final String line = TextFile.strip(lines[i]);
-            final Matcher address = ADDRESS.matcher(line);
-            final Matcher header = HEADER.matcher(line);
             try
             {
-                if (address.matches())
+                if (line.isEmpty())
                 {
-                    rule = null; // In case the path is refused.
-                    rule = add(address.group(1), address.group(2));
+                    reading.headerIndent = 0;
                 }
-                else if (header.matches())
+                else if (!line.startsWith("#"))
                 {
-                    require(rule != null, "no valid path precedes the header");
-                    rule.headers().add(headerOf(header));
-                }
-                else if (!line.isEmpty() && !line.startsWith("#"))
-                {
-                    // The next headers belong to a wrong path, and not to the rule before it.
-                    rule = line.matches("[\\w-]+\\s*:.*") || lines[i].matches("\\s.*") ? rule : null;
-                    require(false, "expected a path that begins with a slash, or Name: value in ASCII");
+                    require(!FOREIGN_COMMENT.matcher(line).matches(), "a comment begins with #");
+                    read(reading, i + 1, lines[i].indexOf(line), withoutComment(line));
                 }
             }
             catch (final IllegalArgumentException ex)
             {
-                problems.add("line " + (i + 1) + " of " + FILE + " has no effect: " + ex.getMessage());
+                reading.ignore(i + 1, ex.getMessage());
             }
         }
-        problems.stream().limit(WARNINGS_MAX).forEach(warnings);
+        reading.endRule();
+        reading.problems.entrySet().stream().limit(WARNINGS_MAX)
+            .forEach((it) -> warnings.accept("line " + it.getKey() + " of " + FILE + " " + it.getValue()));
+    }
+
+    private static String withoutComment(final String line)
+    {
+        return LATE_COMMENT.matcher(line).results().filter((found) -> found.group(1) != null).findFirst()
+            .map((found) -> line.substring(0, found.start())).orElse(line);
+    }
+
+    private void read(final Reading reading, final int number, final int indent, final String line)
+    {
+        final Matcher address = ADDRESS.matcher(line);
+        final Matcher header = HEADER.matcher(line);
+        final boolean isSource = SOURCE.matcher(line).matches();
+        final boolean isWithinRule = reading.headerIndent > 0 && indent >= reading.headerIndent;
+        require(!isWithinRule || !isSource && !(address.matches() && indent > reading.headerIndent),
+            "a header cannot continue on another line");
+        require(indent <= reading.pathIndent || !line.startsWith("//"), "a comment begins with #");
+        if (address.matches())
+        {
+            reading.endRule();
+            reading.pathIndent = indent;
+            reading.rule = add(address.group(1), address.group(2));
+            reading.barePath = number;
+            if (isWithinRule)
+            {
+                reading.problems.put(number, "begins a new rule, although it is indented like a header");
+            }
+        }
+        else if (header.matches() && !isSource)
+        {
+            reading.barePath = 0;
+            reading.headerIndent = indent > reading.pathIndent ? indent : 0;
+            require(reading.rule != null, "no valid path precedes the header");
+            reading.rule.headers().add(headerOf(header));
+        }
+        else
+        {
+            reading.barePath = 0;
+            if (indent <= reading.pathIndent && (isSource || !line.matches("[\\w-]+\\s*:.*")))
+            {
+                reading.endRule();
+            }
+            require(false, "expected a path that begins with a slash, or Name: value in ASCII");
+        }
     }
 
     private Rule add(final String hostOrNull, final String path)
     {
         require(rules.size() < RULES_MAX, "the limit is " + RULES_MAX + " paths");
+        require(!path.startsWith("//") && !NO_PATH.matcher(path).find(),
+            "expected one path alone on its line, without a query and without braces");
         final String address =
             (hostOrNull == null ? "" : hostOrNull.toLowerCase(Locale.ROOT)) + PageRequest.decode(path);
         final List<String> names = new ArrayList<>();
