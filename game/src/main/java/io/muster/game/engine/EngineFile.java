@@ -38,6 +38,8 @@ public record EngineFile(
 
     /** The placeholders of the ports for players, and their names in the SDK. */
     static final List<String> PORTS = List.of("port", "port2", "port3", "port4");
+    /** JSON reads the backslash of {@code out\build} as the start of a control character. */
+    static final String BACKSLASH = "has a backslash that JSON reads as an escape; write / or \\\\";
 
     private static final int WARM_MAX = 1_000;
     private static final int START_SECONDS_MAX = GameType.START_TIMEOUT_MS_MAX / 2_000;
@@ -114,6 +116,7 @@ public record EngineFile(
     private static String folderOf(final JsonFile json, final String given)
     {
         final String folder = given == null ? "" : given.replace('\\', '/').replaceAll("^(\\./)+|/+$", "");
+        require(json, "/folder", folder.chars().allMatch((c) -> c >= ' '), "the path " + BACKSLASH);
         require(json, "/folder", given == null || !folder.contains(":") &&
             Stream.of(folder.split("/", -1)).noneMatch((step) -> step.matches("\\.{0,2}")),
             "expected a folder inside the project, such as \"build/server\"");

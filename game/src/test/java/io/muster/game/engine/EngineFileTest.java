@@ -41,6 +41,7 @@ class EngineFileTest
         arena | 'command': ['a'], 'seats': 2, 'folder': '.'          | inside the project
         arena | 'command': ['a'], 'seats': 2, 'folder': '/srv'       | inside the project
         arena | 'command': ['a'], 'seats': 2, 'folder': 'a/../..'    | inside the project
+        arena | 'command': ['a'], 'seats': 2, 'folder': 'out\\build' | folder: the path has a backslash
         arena | 'command': ['a'], 'seats': 2, 'memoryMax': 512       | 16MiB
         arena | 'command': ['a'], 'seats': 2, 'collections': ['.x']  | collections:
         """)

@@ -1,5 +1,6 @@
 package io.muster.server.project;
 
+import io.muster.game.engine.CommandDoubts;
 import io.muster.game.engine.EngineFile;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -83,8 +84,12 @@ record EngineBuilds(ProjectFiles project)
     {
         final Map<String, String> folders = new TreeMap<>();
         new ProjectFiles(project.root(), (warnedOfElsewhere) -> {}).data(EngineFile.FOLDER).forEach((name, file) ->
-            folders.put(EngineFile.FOLDER + "/" + name,
-            EngineFile.read(name, TextFile.read(file, EngineFile.BYTES_MAX, ErrorCode.VERSION_INVALID)).folder()));
+        {
+            final EngineFile declared =
+                EngineFile.read(name, TextFile.read(file, EngineFile.BYTES_MAX, ErrorCode.VERSION_INVALID));
+            CommandDoubts.check(declared, project.warnings());
+            folders.put(EngineFile.FOLDER + "/" + name, declared.folder());
+        });
         folders.values().removeIf(String::isEmpty);
         return folders;
     }

@@ -57,6 +57,14 @@ class EngineBuildsTest
     }
 
     @Test
+    void shouldRefuseACommandThatWouldNotGetItsPort() throws IOException
+    {
+        write("engine-servers/duel.json", "{\"command\": [\"run\", \"${port}\"], \"seats\": 2}");
+
+        assertEquals(ErrorCode.VERSION_INVALID, assertThrows(CodedException.class, this::build).error());
+    }
+
+    @Test
     void shouldRefuseALinkThatLeavesTheBuildOrLeadsInACircle() throws IOException
     {
         write("secret", "key");
