@@ -30,6 +30,8 @@ final class EngineServer
     final Instant created = Instant.now();
     final Map<String, String> labels = new TreeMap<>();
     final Map<String, String> annotations = new TreeMap<>();
+    /** Null until the server uses the player tracking of Agones. */
+    TrackedPlayers tracked;
     ServerState state = ServerState.SCHEDULED;
     /** The instance, also after its end; null until the allocation, and again after Ready. */
     EngineGame game;

@@ -22,10 +22,12 @@ final class Protobuf
         "spec", "health",
         "health", "disabled period_seconds failure_threshold initial_delay_seconds",
         "status", "state address ports players counters lists addresses",
+        "players", "count capacity ids",
         "ports", "name port",
         "addresses", "type address");
     /** JSON has these numbers as texts. */
-    private static final Set<String> LONGS = Set.of("generation", "creation_timestamp", "deletion_timestamp");
+    private static final Set<String> LONGS =
+        Set.of("generation", "creation_timestamp", "deletion_timestamp", "count", "capacity");
     private static final int VARINT = 0;
     private static final int DELIMITED = 2;
 
@@ -33,10 +35,16 @@ final class Protobuf
     {
     }
 
-    /** Encodes a GameServer, or an empty message. */
+    /** Encodes a GameServer, or a message with at most one field. */
     static byte[] encode(final JsonNode message)
     {
-        return encode("", message);
+        if (message.size() > 1)
+        {
+            return encode("", message);
+        }
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        message.forEachEntry((name, value) -> write(out, 1, name, value));
+        return out.toByteArray();
     }
 
     private static byte[] encode(final String type, final JsonNode message)
@@ -99,8 +107,13 @@ final class Protobuf
         out.write((int)rest);
     }
 
-    /** Decodes Empty, KeyValue or Duration. @throws SdkRefusal for other bytes. */
-    static ObjectNode decode(final ByteBuffer bytes)
+    /**
+     * Decodes Empty, KeyValue or Duration.
+     *
+     * @param isOfTracking true to decode Empty, PlayerID or Count instead.
+     * @throws SdkRefusal for other bytes.
+     */
+    static ObjectNode decode(final ByteBuffer bytes, final boolean isOfTracking)
     {
         final ObjectNode json = JSON.createObjectNode();
         while (bytes.hasRemaining())
@@ -109,14 +122,14 @@ final class Protobuf
             final long value = readVarint(bytes);
             if (tag == (1 << 3 | VARINT))
             {
-                json.put("seconds", value);
+                json.put(isOfTracking ? "count" : "seconds", value);
                 continue;
             }
             SdkRefusal.require((tag == (1 << 3 | DELIMITED) || tag == (2 << 3 | DELIMITED)) && value >= 0 &&
                 value <= bytes.remaining(), "the message is malformed");
             final byte[] text = new byte[(int)value];
             bytes.get(text);
-            json.put(tag >> 3 == 1 ? "key" : "value", new String(text, UTF_8));
+            json.put(tag >> 3 != 1 ? "value" : isOfTracking ? TrackedPlayers.ID : "key", new String(text, UTF_8));
         }
         return json;
     }

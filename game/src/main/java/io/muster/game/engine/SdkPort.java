@@ -16,7 +16,9 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.streams.WriteStream;
 
 import java.io.IOException;
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -53,6 +55,11 @@ final class SdkPort implements AutoCloseable
         "Allocate", "POST /allocate", "Shutdown", "POST /shutdown", "Health", HEALTH, "Reserve", "POST /reserve",
         "GetGameServer", GAME_SERVER, "WatchGameServer", WATCH, "SetLabel", "PUT /metadata/label",
         "SetAnnotation", "PUT /metadata/annotation");
+    private static final String ALPHA_SERVICE = "/agones.dev.sdk.alpha.SDK/";
+    private static final Map<String, String> ALPHA_ROUTES_BY_METHOD = Map.of("PlayerConnect", TrackedPlayers.CONNECT,
+        "PlayerDisconnect", TrackedPlayers.DISCONNECT, "SetPlayerCapacity", TrackedPlayers.SET_CAPACITY,
+        "GetPlayerCapacity", TrackedPlayers.CAPACITY, "GetPlayerCount", TrackedPlayers.COUNT,
+        "IsPlayerConnected", TrackedPlayers.IS_CONNECTED, "GetConnectedPlayers", TrackedPlayers.LIST);
 
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final AtomicInteger connections = new AtomicInteger();
@@ -141,9 +148,7 @@ final class SdkPort implements AutoCloseable
     private void on(final HttpServerRequest request, final boolean isOfServer)
     {
         final boolean isGrpc = String.valueOf(request.getHeader("Content-Type")).startsWith("application/grpc");
-        final String route =
-            isGrpc ? ROUTES_BY_METHOD.getOrDefault(request.path().replace(SERVICE, ""), request.path()) :
-            request.method() + " " + request.path();
+        final String route = isGrpc ? routeOfMethod(request.path()) : request.method() + " " + request.path();
         if (!isOfServer)
         {
             refuse(request, isGrpc, new SdkRefusal(RefusalCode.METHOD_FORBIDDEN, "only its server may call this port"));
@@ -167,6 +172,12 @@ final class SdkPort implements AutoCloseable
         }
     }
 
+    private static String routeOfMethod(final String path)
+    {
+        return (path.startsWith(ALPHA_SERVICE) ? ALPHA_ROUTES_BY_METHOD : ROUTES_BY_METHOD)
+            .getOrDefault(path.replace(SERVICE, "").replace(ALPHA_SERVICE, ""), path);
+    }
+
     /** A stream has no replies that would slow its sender down, so the pings that overtake the last are dropped. */
     private void onPing()
     {
@@ -181,17 +192,29 @@ final class SdkPort implements AutoCloseable
         final Buffer body = Buffer.buffer();
         request.handler((part) -> body.appendBuffer(body.length() > BODY_BYTES_MAX ? Buffer.buffer() : part))
             .endHandler((ended) -> CompletableFuture.completedFuture(body)
-            .thenCompose((bytes) -> routes.apply(route, bodyOf(route, bytes.getBytes(), isGrpc)))
+            .thenCompose((bytes) -> answer(route, bytes.getBytes(), isGrpc))
             .thenAccept((result) -> reply(request, isGrpc, result))
             .exceptionally((failure) -> refuse(request, isGrpc, SdkRefusal.of(failure))));
     }
 
+    private CompletableFuture<ObjectNode> answer(final String route, final byte[] body, final boolean isGrpc)
+    {
+        if (isGrpc || !route.startsWith(TrackedPlayers.IS_CONNECTED))
+        {
+            return routes.apply(route, bodyOf(route, body, isGrpc));
+        }
+        final String id = route.substring(TrackedPlayers.IS_CONNECTED.length());
+        SdkRefusal.require(!id.matches(".*%(?!\\p{XDigit}{2}).*"), "a percent sign needs two hexadecimal digits");
+        return routes.apply(TrackedPlayers.IS_CONNECTED, JSON.createObjectNode()
+            .put(TrackedPlayers.ID, URLDecoder.decode(id.replace("+", "%2B"), StandardCharsets.UTF_8)));
+    }
+
     private static JsonNode bodyOf(final String route, final byte[] body, final boolean isGrpc)
     {
-        if (route.matches("(\\w+ /v1(alpha|beta)1|\\w+ /alpha|/agones\\.dev\\.sdk\\.(alpha|beta)).*"))
+        if (route.matches("(\\w+ /v1(alpha|beta)1|/agones\\.dev\\.sdk\\.(alpha|beta)).*"))
         {
-            throw new SdkRefusal(RefusalCode.TEMPLATE_UNKNOWN, "Muster has no counters, lists or player tracking; " +
-                "the annotation muster/players lists the players");
+            throw new SdkRefusal(RefusalCode.TEMPLATE_UNKNOWN,
+                "Muster has no counters and lists; the annotation muster/players lists the players");
         }
         if (body.length > BODY_BYTES_MAX)
         {
@@ -200,7 +223,8 @@ final class SdkPort implements AutoCloseable
         if (isGrpc)
         {
             SdkRefusal.require(body.length >= GRPC_PREFIX_BYTES && body[0] == 0, "expected one uncompressed message");
-            return Protobuf.decode(ByteBuffer.wrap(body).position(GRPC_PREFIX_BYTES));
+            return Protobuf.decode(
+                ByteBuffer.wrap(body).position(GRPC_PREFIX_BYTES), route.contains(TrackedPlayers.PATH));
         }
         try
         {

@@ -62,8 +62,17 @@ final class SdkRoutes
             case "POST /muster/result" -> game().result(ranksOf(body, nowNs));
             case "POST /muster/room" -> game().changeRoom(roomChangeOf(body));
             case "POST /muster/call" -> call(body);
-            default -> change(route, body, nowNs);
+            default -> route.contains(TrackedPlayers.PATH) ? track(route, body) : change(route, body, nowNs);
         };
+    }
+
+    private CompletableFuture<ObjectNode> track(final String route, final JsonNode body)
+    {
+        final ObjectNode before = server.tracked == null ? null : server.tracked.status();
+        server.tracked = before == null ? new TrackedPlayers(server.type.file.seats()) : server.tracked;
+        final ObjectNode reply = server.tracked.answer(route, body);
+        server.revision += server.tracked.status().equals(before) ? 0 : 1;
+        return CompletableFuture.completedFuture(reply);
     }
 
     private CompletableFuture<ObjectNode> change(final String route, final JsonNode body, final long nowNs)

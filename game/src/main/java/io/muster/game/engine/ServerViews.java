@@ -61,7 +61,7 @@ final class ServerViews
         }
         status.putArray("addresses").addObject()
             .put("type", host.matches("[0-9.]+|.*:.*") ? "ExternalIP" : "ExternalDNS").put("address", host);
-        status.putNull("players");
+        status.set("players", server.tracked == null ? null : server.tracked.status());
         status.putObject("counters");
         status.putObject("lists");
     }
