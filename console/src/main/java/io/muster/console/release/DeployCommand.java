@@ -32,7 +32,7 @@ import java.util.Optional;
 /** {@code muster deploy}. */
 @Command(
     name = "deploy",
-    header = "Build a project, and release it as the version of all new instances.",
+    header = "Build and test a project, and release it as the version of all new instances.",
     description = {
         "The games, queues, areas, leaderboards, balance data and the page become current at once, or not at all." +
             " Running instances keep their version.",
@@ -42,7 +42,7 @@ import java.util.Optional;
         "0:deployed; or the dry run or the check is done",
         "1:the check has found games or calls that throw or differ, or unreadable documents",
         "2:the project is not valid",
-        "4:refused, or the dry run would be; the current version stays" },
+        "4:a test has failed, or the version is refused or would be; the current version stays" },
     footer = {
         "  ./muster deploy my-game --data /var/lib/muster",
         "  ./muster deploy my-game --check",
@@ -87,6 +87,9 @@ public final class DeployCommand implements MusterCommand
     @Option(names = "--no-page", description = "keep the current page; a build of the page needs Node.js")
     private boolean isPageOff;
 
+    @Option(names = "--no-tests", description = "do not run the tests of the project")
+    private boolean areTestsOff;
+
     @Override
     public Integer call()
     {
@@ -105,6 +108,10 @@ public final class DeployCommand implements MusterCommand
             stored.ifPresent((file) -> cluster.download(file, scratch));
             final Release release = new Release(stored.isPresent() ? scratch : build(cluster, scratch));
             release.warn(this::warn);
+            if (stored.isEmpty() && !areTestsOff && (isDryRun || !isCheck))
+            {
+                project().test();
+            }
             if (isDryRun)
             {
                 new DryRun(release, cluster, spec.commandLine().getOut()).print(trial);

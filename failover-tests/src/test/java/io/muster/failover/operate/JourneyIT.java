@@ -66,7 +66,7 @@ class JourneyIT
             assertTrue(coins > WELCOME - PRICE && coins < WELCOME, coins + " coins");
 
             Files.writeString(folder.resolve(GAME + "/config/prices.json"), "{\"daily\": 10, \"items\": {\"cap\": 2}}");
-            whilePlaying(() -> server.operator.run("deploy " + project));
+            whilePlaying(() -> server.operator.run("deploy --no-tests " + project));
             buyACap();
             assertEquals(coins - 2, awaitCoins(3));
 

@@ -166,7 +166,7 @@ class LibrariesIT
     {
         useLibraries(LOGBACK);
         operator.up(ports);
-        operator.run("deploy lab");
+        operator.run("deploy lab --no-tests");
         connect();
         final long id = createInstance();
         awaitSteps(this::gameLogs, id);

@@ -85,7 +85,7 @@ class SmallServerIT
         expectToFit("a backup");
         Files.writeString(folder.resolve("my-game/config/rewards.json"), "{\"coinValue\": 7}");
         Files.writeString(folder.resolve("my-game/web/src/more.ts"), "export const more = 1;");
-        machine.run("deploy my-game");
+        machine.run("deploy my-game --no-tests");
         expectToFit("a deployment");
 
         cleanTheTemporaryDirectory();

@@ -477,6 +477,8 @@ public enum ErrorCode
         ""),
     JAR_OUTDATED(1610, ErrorCode.REFUSED, "an earlier release has compiled the jar of a game without today's checks",
         "build the project again; versions that are stored already still run and roll back"),
+    TESTS_FAILED(1720, ErrorCode.REFUSED, "the tests of a project have failed, or could not run; nothing was deployed",
+        "correct the game or its tests; --no-tests deploys without them"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

@@ -6,6 +6,7 @@ import io.muster.node.machine.Preflight;
 import io.muster.node.platform.Platform;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,14 +31,39 @@ enum BuildTool
     /** @throws CodedException BUILD_FAILED, after the tool has printed its errors. */
     void run(final Path root, final String... arguments) throws IOException
     {
+        require(statusOf(process("Building", root, List.of(arguments))));
+    }
+
+    /**
+     * Runs the tests. They print on standard error, since a script may read the result of the command.
+     *
+     * @throws CodedException TESTS_FAILED, after the tool has printed the cause.
+     */
+    void test(final Path root) throws IOException
+    {
+        // A quiet Gradle does not name the tests that fail.
+        final List<String> arguments = this == MAVEN ? List.of("-q", "-B", "test") : List.of("--console=plain", "test");
+        if (statusOf(process("Testing", root, arguments).redirectOutput(Redirect.PIPE).redirectErrorStream(true)) != 0)
+        {
+            throw ErrorCode.TESTS_FAILED.exception("the tests of " + root + " have not passed, for the reason above");
+        }
+    }
+
+    private ProcessBuilder process(final String work, final Path root, final List<String> arguments) throws IOException
+    {
         final List<String> command = new ArrayList<>(command(root));
-        command.addAll(List.of(arguments));
+        command.addAll(arguments);
         // The tool prints nothing, and may download for minutes.
-        System.err.println("Building " + root + " with " + title + " ...");
-        final Process tool = Preflight.start(
-            new ProcessBuilder(command).directory(root.toFile()).inheritIO().redirectInput(Platform.NO_INPUT));
+        System.err.println(work + " " + root + " with " + title + " ...");
+        return new ProcessBuilder(command).directory(root.toFile()).inheritIO().redirectInput(Platform.NO_INPUT);
+    }
+
+    private static int statusOf(final ProcessBuilder process) throws IOException
+    {
+        final Process tool = Preflight.start(process);
         final Thread stop = new Thread(tool::destroy, "stop-build");
         Runtime.getRuntime().addShutdownHook(stop);
+        tool.getInputStream().transferTo(System.err);
         final int status = tool.onExit().join().exitValue();
         try
         {
@@ -47,7 +73,7 @@ enum BuildTool
         {
             // The hook has ended the tool.
         }
-        require(status);
+        return status;
     }
 
     /** A module of Gradle has its wrapper above it, beside the settings. */

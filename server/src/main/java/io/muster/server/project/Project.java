@@ -2,6 +2,7 @@ package io.muster.server.project;
 
 import io.muster.game.engine.EngineFile;
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.operations.cluster.Bundle;
@@ -215,8 +216,7 @@ public final class Project
         {
             final ProjectFiles files = new ProjectFiles(root, warnings);
             files.checkNames();
-            final Path jar = !hasSources() ? builtJars.get(0) :
-                isForGradle() ? new GradleBuild(root, work).run() : new ProjectBuild(root, work).run(files);
+            final Path jar = hasSources() ? compile(files) : builtJars.get(0);
             try (BundleWriter writer = new BundleWriter(jar))
             {
                 final boolean mayRemember = hasSources() || bundle.startsWith(work);
@@ -236,6 +236,46 @@ public final class Project
         catch (final IOException | UncheckedIOException ex)
         {
             throw ErrorCode.BUILD_FAILED.exception("cannot build " + root + ": " + ex, ex);
+        }
+    }
+
+    private Path compile(final ProjectFiles files) throws IOException
+    {
+        try
+        {
+            return isForGradle() ? new GradleBuild(root, work).run() : new ProjectBuild(root, work).run(files);
+        }
+        catch (final CodedException ex)
+        {
+            files.refuseMarkedSources("src/main");
+            throw ex;
+        }
+    }
+
+    /**
+     * Runs the tests with the project's build tool. Built jars have none.
+     *
+     * @throws CodedException TESTS_FAILED, or BUILD_FAILED.
+     */
+    public void test() throws IOException
+    {
+        final Path pom = root.resolve("pom.xml");
+        try
+        {
+            if (isForGradle())
+            {
+                BuildTool.GRADLE.test(root);
+            }
+            else if (hasSources() && Files.exists(pom) &&
+                (!ProjectBuild.files(root.resolve("src/test")).isEmpty() || new ProjectPom(pom).namesTests()))
+            {
+                BuildTool.MAVEN.test(root);
+            }
+        }
+        catch (final CodedException ex)
+        {
+            new ProjectFiles(root, (warning) -> {}).refuseMarkedSources("src/test");
+            throw ex;
         }
     }
 

@@ -30,6 +30,8 @@ record ProjectFiles(Path root, Consumer<String> warnings)
     static final String HEADERS = "_headers";
     static final String STRAY = "it is hidden, a backup or a file of the system";
 
+    /** The bytes of the mark in UTF-8 and UTF-16. */
+    private static final Pattern MARK = Pattern.compile("\\xEF\\xBB\\xBF|\\xFF\\xFE|\\xFE\\xFF");
     private static final String REDIRECTS = "_redirects";
     private static final Map<String, String> MEANT_IN_PAGE = Map.of(
         "(.*/)?_headers?(\\.[^/]*)?|headers(\\.txt)?", HEADERS, "index\\.html?(\\.txt|\\.html)?", "index.html");
@@ -89,6 +91,20 @@ record ProjectFiles(Path root, Consumer<String> warnings)
         return Stream.of("pom.xml", "build.gradle", "build.gradle.kts").map(root::resolve).filter(Files::isRegularFile)
             .map((file) -> TextFile.bytes(file, TextFile.SMALL_BYTES_MAX, ErrorCode.BUILD_FAILED))
             .anyMatch((bytes) -> word.matcher(new String(bytes, StandardCharsets.UTF_8)).find());
+    }
+
+    /** Names the cause of a failed build that the compiler calls an illegal character. No editor shows it. */
+    void refuseMarkedSources(final String folder) throws IOException
+    {
+        for (final Path file : ProjectBuild.files(root.resolve(folder)))
+        {
+            if (file.toString().endsWith(".java") &&
+                MARK.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).lookingAt())
+            {
+                throw ErrorCode.BUILD_FAILED.exception(root.relativize(file) + " begins with a byte order mark, " +
+                    "which Java's compiler does not read; save the file as UTF-8 without BOM");
+            }
+        }
     }
 
     /** Returns the JSON files of one of {@link #DATA}, by their paths in that folder of the bundle. */

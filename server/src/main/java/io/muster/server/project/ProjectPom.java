@@ -84,6 +84,12 @@ final class ProjectPom
         return NEEDS_MAVEN.stream().anyMatch(this::has);
     }
 
+    /** True if there may be tests outside {@code src/test}. */
+    boolean namesTests()
+    {
+        return has("/project/modules | //testSourceDirectory");
+    }
+
     boolean isMultiRelease()
     {
         return read("//manifestEntries/Multi-Release").equals("true");
