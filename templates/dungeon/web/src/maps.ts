@@ -1,12 +1,6 @@
 // The maps, from the same files of Tiled that the game reads.
 
-import bridges from '../../src/main/resources/maps/bridges.json';
-import cross from '../../src/main/resources/maps/cross.json';
-import hall from '../../src/main/resources/maps/hall.json';
-import pools from '../../src/main/resources/maps/pools.json';
-import throne from '../../src/main/resources/maps/throne.json';
-import tileset from '../../src/main/resources/maps/tiles.json';
-import town from '../../src/main/resources/maps/town.json';
+import { readTiled, type Contents } from './tiled.js';
 
 export const TILE = 32;
 
@@ -22,17 +16,14 @@ export function distance(a: Point, b: Point): number {
 export class TileMap {
     readonly columns: number;
     readonly rows: number;
-    readonly #tiles: { type: string, isSolid: boolean }[];
-    readonly #spots: (Point & { name: string })[];
+    readonly #tiles: Contents['tiles'];
+    readonly #spots: Contents['spots'];
 
-    constructor(file: typeof town) {
-        this.columns = file.width;
-        this.rows = file.height;
-        this.#spots = file.layers.find(({ name }) => name === 'spots')?.objects ?? [];
-        this.#tiles = (file.layers.find(({ name }) => name === 'tiles')?.data ?? []).map(gid => {
-            const { type = 'floor', properties = [] } = tileset.tiles.find(({ id }) => id === gid - 1) ?? {};
-            return { type, isSolid: properties.some(({ name, value }) => name === 'solid' && value) };
-        });
+    constructor({ columns, rows, tiles, spots }: Contents) {
+        this.columns = columns;
+        this.rows = rows;
+        this.#tiles = tiles;
+        this.#spots = spots;
     }
 
     /** Beyond its edge, a map continues with the tiles of the edge. */
@@ -42,7 +33,7 @@ export class TileMap {
     }
 
     spots(name: string): Point[] {
-        return this.#spots.filter(spot => spot.name === name);
+        return this.#spots.filter(spot => spot.name.toLowerCase() === name.toLowerCase());
     }
 
     fits(x: number, y: number, radius: number): boolean {
@@ -52,5 +43,10 @@ export class TileMap {
     }
 }
 
-export const MAPS = Object.fromEntries(Object.entries({ town, hall, pools, cross, bridges, throne })
-    .map(([name, file]) => [name, new TileMap(file)]));
+/** esbuild bundles all files that fit this path. */
+async function load(name: string): Promise<unknown> {
+    return (await import(`../../src/main/resources/maps/${name}.json`)).default;
+}
+
+export const MAPS = Object.fromEntries(await Promise.all(['town', 'hall', 'pools', 'cross', 'bridges', 'throne']
+    .map(async name => [name, new TileMap(await readTiled(name, load))] as const)));

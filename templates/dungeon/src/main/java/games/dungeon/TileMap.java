@@ -1,74 +1,36 @@
 package games.dungeon;
 
-import com.google.gson.Gson;
-
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A map of the editor Tiled, with the layers "tiles" and "spots". All instances share a map, and none changes it. */
+/** A map of the editor Tiled. All instances share a map, and none changes it. */
 final class TileMap
 {
     static final int TILE = 32;
     static final List<String> CHAMBERS = List.of("hall", "pools", "cross", "bridges");
 
-    private static final Tileset TILESET = read("tiles", Tileset.class);
     private static final Map<String, TileMap> ALL = Stream.concat(CHAMBERS.stream(), Stream.of("town", "throne"))
-        .collect(Collectors.toMap((name) -> name, (name) -> new TileMap(read(name, Tiled.class))));
+        .collect(Collectors.toMap((name) -> name, TileMap::new));
 
     final int columns;
     final int rows;
     private final int[] solid;
     private final int[] opaque;
-    private final List<Spot> spots;
+    private final String file;
+    private final List<TiledFile.Spot> spots;
 
-    private record Tiled(int width, int height, List<Layer> layers)
+    /** The maps are in the jar of the version, so a standby and a replay read the same files. */
+    private TileMap(final String name)
     {
-        Layer layer(final String name)
-        {
-            return layers.stream().filter((layer) -> layer.name.equals(name)).findFirst().orElseThrow();
-        }
-    }
-
-    private record Layer(String name, int[] data, List<Spot> objects)
-    {
-    }
-
-    private record Spot(String name, double x, double y)
-    {
-    }
-
-    private record Tileset(List<Tile> tiles)
-    {
-        boolean has(final int gid, final String property)
-        {
-            return tiles.stream().filter((tile) -> tile.id == gid - 1 && tile.properties != null)
-                .anyMatch((tile) -> tile.properties.contains(new Property(property, true)));
-        }
-    }
-
-    private record Tile(int id, List<Property> properties)
-    {
-    }
-
-    private record Property(String name, Object value)
-    {
-    }
-
-    private TileMap(final Tiled file)
-    {
-        columns = file.width;
-        rows = file.height;
-        solid = Arrays.stream(file.layer("tiles").data).map((gid) -> TILESET.has(gid, "solid") ? 1 : 0).toArray();
-        opaque = Arrays.stream(file.layer("tiles").data).map((gid) -> TILESET.has(gid, "opaque") ? 1 : 0).toArray();
-        spots = file.layer("spots").objects;
+        final TiledFile.Contents map = TiledFile.read(name, (it) -> TileMap.class.getResourceAsStream("/maps/" + it));
+        file = "maps/" + name + ".json";
+        columns = map.columns();
+        rows = map.rows();
+        solid = map.tiles().stream().mapToInt((tile) -> tile.isSolid() ? 1 : 0).toArray();
+        opaque = map.tiles().stream().mapToInt((tile) -> tile.isOpaque() ? 1 : 0).toArray();
+        spots = map.spots();
     }
 
     static TileMap named(final String name)
@@ -78,12 +40,14 @@ final class TileMap
 
     Point spot(final String name)
     {
-        return spots(name).get(0);
+        return spots(name).stream().findFirst()
+            .orElseThrow(() -> new IllegalArgumentException(file + ": it needs a spot with the name " + name));
     }
 
     List<Point> spots(final String name)
     {
-        return spots.stream().filter((spot) -> spot.name.equals(name)).map((spot) -> Point.at(spot.x, spot.y)).toList();
+        return spots.stream().filter((spot) -> spot.name().equalsIgnoreCase(name))
+            .map((spot) -> Point.at(spot.x(), spot.y())).toList();
     }
 
     /** True if nobody can walk on the tile at a pixel. */
@@ -120,19 +84,5 @@ final class TileMap
     private boolean isOutside(final int x, final int y)
     {
         return x < 0 || y < 0 || x >= columns * TILE || y >= rows * TILE;
-    }
-
-    /** The maps are in the jar of the version, so a standby and a replay read the same files. */
-    private static <T> T read(final String name, final Class<T> type)
-    {
-        try (Reader file = new InputStreamReader(
-            TileMap.class.getResourceAsStream("/maps/" + name + ".json"), StandardCharsets.UTF_8))
-        {
-            return new Gson().fromJson(file, type);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
     }
 }
