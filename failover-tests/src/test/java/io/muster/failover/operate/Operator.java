@@ -199,7 +199,7 @@ public record Operator(Path folder)
     }
 
     /** Adds the options of the admin API to a command. */
-    String remote(final String command)
+    public String remote(final String command)
     {
         return command + " --server " + LocalAdminApi.url(data()) +
             " --token-file " + folder.relativize(LocalAdminApi.tokenFile(data()));

@@ -5,6 +5,7 @@ import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.operate.StudioProject;
 import io.muster.node.Await;
+import io.muster.node.error.ErrorCode;
 import io.muster.operations.operate.OperationClient;
 import io.muster.operations.operate.OperationRequest;
 import io.muster.operations.operate.OperationTarget;
@@ -26,7 +27,11 @@ class DeployTest
     {
         final Operator operator = cluster.operator;
         final StudioProject project = StudioProject.in(operator.folder());
-        final String first = StudioProject.versionIn(operator.run("deploy counter --force"));
+        project.write("src/test/java/CounterTest.java", "").write("mvnw", "exit 1");
+        assertTrue(operator.execute("deploy counter --force").hasError(ErrorCode.TESTS_FAILED));
+        assertFalse(operator.run("area").contains("yard"));
+        final String first = StudioProject.versionIn(operator.run("deploy counter --force --no-tests"));
+        project.write("mvnw", "exit 0");
         final long old = enter(cluster, "Deploya");
 
         project.write("config/steps.json", "{\n\"size\": \"two\"}");

@@ -1,8 +1,10 @@
 package io.muster.failover.shared;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.operate.StudioProject;
+import io.muster.operations.cluster.Cluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -54,6 +56,12 @@ class RenamesTest
             whileDeployed("well.pump", "rollback", () -> assertEquals("4", operator.run(DRAW).strip()));
             assertTrue(operator.execute(DRAW.replace("2", "10")).out().contains("ARGUMENTS_INVALID"));
             assertEquals("6", operator.run(DRAW).strip());
+
+            final ObjectNode ofBackend = Cluster.arguments().put("method", "well.draw");
+            ofBackend.putObject("arguments").put("count", 3.0);
+            assertEquals(9,
+                operator.awaitApi().post("/v1/services/call", ofBackend, "draw-of-three").path("result").asInt());
+            assertTrue(operator.execute(operator.remote(DRAW.replace("2", "1.000"))).out().contains("whole number"));
         });
     }
 
