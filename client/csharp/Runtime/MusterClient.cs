@@ -19,6 +19,7 @@ namespace Muster
     public sealed class MusterClient : IDisposable
     {
         private readonly Session _session;
+        private readonly Configs _configs;
         private NewSeat? _seat;
         private bool _hasOutages;
 
@@ -54,7 +55,8 @@ namespace Muster
             Tickets = new Tickets(_session, () => _seat);
             Party = new Party(_session, () => _seat, Tickets);
             (Account, Profiles, Store) = (new Account(_session), new Profiles(_session), new Store(_session));
-            Services = new ServiceCalls(_session);
+            _configs = new Configs(_session);
+            Services = new ServiceCalls(_session, _configs);
             (Guild, Friends, Chat) = (new Guild(_session), new Friends(_session), new Chat(_session));
             Leaderboards = new Leaderboards(_session);
             _session.Connection.Connect();
@@ -87,6 +89,16 @@ namespace Muster
         {
             add => _session.Versions.Outdated += value;
             remove => _session.Versions.Outdated -= value;
+        }
+
+        /// <summary>
+        /// Raised with the name of a file of balance data that has changed since <see cref="ConfigAsync"/> has returned
+        /// it. Read it again, and show the new prices.
+        /// </summary>
+        public event Action<string>? ConfigChanged
+        {
+            add => _configs.Changed += value;
+            remove => _configs.Changed -= value;
         }
 
         /// <summary>Ends with the first login, or fails with its <see cref="RefusalException"/>.</summary>
@@ -155,10 +167,11 @@ namespace Muster
 
         /// <summary>
         /// Reads the public part of balance data as JSON. Data that services read is of the current version. Other data
-        /// is of the version of the player's seat, or else of that for new rooms.
+        /// is of the version of the player's seat, or else of that for new rooms. From then on, a call of a service
+        /// that reads other contents of this file is refused with ConfigChanged.
         /// </summary>
         public Task<string> ConfigAsync<TState>(Game<TState> game, string name) where TState : class =>
-            _session.Versions.ConfigAsync(_session.Versions.Use(game), name);
+            _configs.HandOutAsync(_session.Versions.Use(game), name);
 
         /// <summary>Sends a plain message of docs/reference/protocol.md by its retry rule, after the login.</summary>
         public async Task<TReply> RequestAsync<TReply>(IPlainRequest<TReply> request) where TReply : Message

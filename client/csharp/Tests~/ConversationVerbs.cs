@@ -129,6 +129,7 @@ namespace Muster.Driver
             Client.Seated += seat => _ = TakeAsync(seat);
             Client.TransferFailed += closed => See("seat closed", closed.Reason);
             Client.TravelFailed += (refusal, userId) => See("seat failed", refusal.Code, userId);
+            Client.ConfigChanged += name => See("config changed", name);
             Client.Outdated += it => See("outdated", it.Version);
             Client.Tickets.Ended += refusal => See("ticket ended", refusal.Code);
             Client.Tickets.StatusChanged += status =>

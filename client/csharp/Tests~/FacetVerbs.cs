@@ -14,6 +14,7 @@ namespace Muster.Driver
     {
         private readonly List<string> _texts = new();
         private readonly List<OutdatedTypes> _outdated = new();
+        private int _changedConfigs;
         private readonly List<object> _toasts = new();
         private Game<Tavern.State> _types = null!;
         private int? _stones;
@@ -62,6 +63,7 @@ namespace Muster.Driver
                 "types.stones" => await DoneAsync(_client.Rooms.CreateAsync(_types)) ?? _stones,
                 "types.leave" => await DoneAsync(_client.Rooms.LeaveAsync()),
                 "types.config" => await _client.ConfigAsync(Game, a),
+                "types.changed" => _changedConfigs,
                 "types.outdated" => _outdated.Where(it => it.Version.Length > 0 && it.IsOfSeat == (a == "true"))
                     .TakeLast(1).Select(it => new object[] { it.Game, it.IsOfSeat, it.Reason.Split(' ')[0] }),
                 "types.restartWith" => await RestartWithAsync(a),

@@ -286,6 +286,7 @@ namespace Muster.Driver
             _client.StateChanged += (state, cause) => _ended = state == ConnectionState.Closed ? cause?.Code : null;
             _client.StateChanged += (state, _) => _wasDisconnected |= state == ConnectionState.Reconnecting;
             _client.Outdated += _outdated.Add;
+            _client.ConfigChanged += _ => _changedConfigs++;
             _client.TravelFailed += (refusal, userId) => _failure = new object[] { refusal.Code, userId };
             _client.Tickets.StatusChanged += status => _ticket = status.State;
             _client.Tickets.Ended += refusal => _ticket = refusal.Code;

@@ -64,6 +64,7 @@ func _restart() -> void:
 		_see("connection", "full" if cause.code == "CONNECTIONS_FULL" else "lost"))
 	_client.rooms.travel_failed.connect(
 			func(error: MusterError, id: int) -> void: _see("seat failed", [error.code, id]))
+	_client.config_changed.connect(func(data_name: String) -> void: _see("config changed", data_name))
 	_client.rooms.outdated.connect(func(...all: Array) -> void: _see("outdated", all[1]))
 	_client.tickets.status_changed.connect(_on_status)
 	_client.rooms.entered.connect(_on_entered)

@@ -2,6 +2,7 @@ import { Account, Profiles } from './account.js';
 import { prepareStorage } from './browser-storage.js';
 import { Chat } from './chat.js';
 import type { Message, Reply, Values } from './codec.js';
+import { Configs } from './configs.js';
 import { Emitter } from './emitter.js';
 import { Entries, targetOf, travelOf, type AskForSeat, type JoinOptions, type JoinTarget } from './entries.js';
 import { Friends } from './friends.js';
@@ -71,6 +72,9 @@ export interface ClientEvents {
 
     /** The client cannot read a version of a game. With a listener, `room(game)` keeps a seat that does not fit. */
     outdated: [outdated: Outdated];
+
+    /** A file of balance data has changed since `config` has returned it. Read it again, and show the new prices. */
+    configChanged: [name: string];
 }
 
 /**
@@ -129,6 +133,7 @@ export class Client extends Entries {
     readonly #session: Session;
     readonly #events: Emitter<ClientEvents>;
     readonly #versions: Versions;
+    readonly #configs: Configs;
     readonly #rooms: { latest?: Room };
 
     /** @internal */
@@ -144,6 +149,7 @@ export class Client extends Entries {
         this.#session = session;
         this.#events = events;
         this.#versions = versions;
+        this.#configs = new Configs(session, versions, events);
         this.#rooms = rooms;
         this.closed = session.ended.promise;
         session.on('seat', seat => this.#events.emit('room', rooms.latest = new Room(session, seat)));
@@ -162,7 +168,7 @@ export class Client extends Entries {
         this.account = new Account(session);
         this.profiles = new Profiles(session);
         this.store = new Store(session);
-        this.services = new Services(session);
+        this.services = new Services(session, this.#configs);
         this.tickets = new Tickets(session, versions);
         this.party = new Party(session, ask, this.tickets);
         this.guild = new Guild(session);
@@ -265,11 +271,11 @@ export class Client extends Entries {
 
     /**
      * Reads the public part of balance data. Data that services read is of the current version. Other data is of the
-     * version of the player's seat, or else of that for new rooms.
+     * version of the player's seat, or else of that for new rooms. From then on, a call of a service that reads other
+     * contents of this file is refused with CONFIG_CHANGED.
      */
     async config<T = unknown>(game: Game<unknown, unknown, unknown>, name: string): Promise<T> {
-        const { version, seatVersion } = await this.#versions.of(game);
-        return JSON.parse(await this.#versions.read(seatVersion || version, `config/${name}`)) as T;
+        return JSON.parse(await this.#configs.handOut(game, name)) as T;
     }
 
     /** Returns the list of the rooms of a game. */

@@ -1,5 +1,6 @@
 // Calls of the game's services, and the notices that they send. docs/games/services.md has the rules.
 
+import type { Configs } from './configs.js';
 import { Emitter } from './emitter.js';
 import type { Session } from './session.js';
 import { watchAccount } from './store.js';
@@ -12,14 +13,14 @@ export type Notice<N> = { [K in keyof N]: { type: K, value: N[K], sender: string
 
 export class Services {
     /** @internal */
-    constructor(private readonly session: Session) {}
+    constructor(private readonly session: Session, private readonly configs: Configs) {}
 
     /**
      * Calls run in their order, each once, also across lost connections. A method's own refusal has the code
      * CALL_DECLINED, and the code of its author as the message.
      */
     async call<T>(method: string, values: object = {}): Promise<T> {
-        const call = { method, takesParts: true, arguments: JSON.stringify(values) };
+        const call = { method, takesParts: true, arguments: JSON.stringify(values), configs: this.configs.entries };
         return JSON.parse((await this.session.request('CallService', call)).result) as T;
     }
 
@@ -35,7 +36,7 @@ export class Services {
     watchNotices<N>(listener: (notice: Notice<N>) => void): () => void {
         const results = new Emitter<{ notice: [Notice<N>] }>();
         let handled = 0;
-        return watchAccount(this.session, results.on('notice', listener), async () => {
+        return watchAccount(this.session, results.on('notice', listener), false, async () => {
             do {
                 const { notices } = await this.session.request('ReadNotices', { handled: String(handled) });
                 handled = 0;

@@ -64,7 +64,8 @@ export async function listDocuments(readPage: (afterName?: string) => Promise<Me
 }
 
 /** @internal Reads now, and whenever the account may have changed. Returns the function that stops that. */
-export function watchAccount(session: Session, stopListener: () => void, readOnce: () => Promise<unknown>): () => void {
+export function watchAccount(
+    session: Session, stopListener: () => void, followsGame: boolean, readOnce: () => Promise<unknown>): () => void {
     let isDue = false;
     let isReading = false;
     let retrySeconds = 0;
@@ -76,7 +77,8 @@ export function watchAccount(session: Session, stopListener: () => void, readOnc
         }
     };
     const stops = [
-        stopListener, session.on('BalancesChanged', read), session.on('Welcome', read),
+        stopListener, session.on('Welcome', read),
+        session.on('BalancesChanged', ({ isOfGame }) => (followsGame || !isOfGame) && read()),
         session.on('second', () => --retrySeconds === 0 && read())
     ];
     void read();
@@ -103,13 +105,12 @@ export class Store {
     }
 
     /**
-     * Passes all balances to a listener: now, after each change from outside the player's game, after a game's last
-     * write, and after a reconnect. Quick changes may share a call, and a call may repeat the balances.
-     * Returns the function that stops the watch.
+     * Passes all balances to a listener: now, after each change, and after a reconnect. Quick changes may share a call,
+     * and a call may repeat the balances. Returns the function that stops the watch.
      */
     watchBalances(listener: (balances: Map<string, number>) => void): () => void {
         const results = new Emitter<{ read: [Map<string, number>] }>();
-        return watchAccount(this.session, results.on('read', listener),
+        return watchAccount(this.session, results.on('read', listener), true,
             async () => results.emit('read', await this.balances()));
     }
 

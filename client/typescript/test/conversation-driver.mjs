@@ -29,6 +29,7 @@ function newVerbs() {
         client.on('room', seated => seated.as(GAME).then(take));
         client.on('transferFailed', ({ reason }) => see('seat closed', reason));
         client.on('travelFailed', ({ code }, userId) => see('seat failed', code, userId));
+        client.on('configChanged', name => see('config changed', name));
         client.on('outdated', ({ version }) => see('outdated', version));
         client.tickets.on('status', ({ state }) => state === 'REFUSED' || see('ticket', state));
         client.tickets.on('ended', ({ code }) => see('ticket ended', code));

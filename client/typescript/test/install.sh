@@ -4,7 +4,7 @@ set -euo pipefail
 
 source="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 app="$1"
-gzipped_max=33000
+gzipped_max=34000
 
 mkdir -p "$app-sdk/typescript"
 cd "$app-sdk/typescript"

@@ -12,14 +12,15 @@ namespace Muster
         private const int RetrySeconds = 3;
 
         private readonly Session _session;
+        private readonly bool _followsGame;
         private readonly Func<AccountWatch, Task> _read;
         private bool _isDue;
         private bool _isReading;
         private int _retrySeconds;
 
-        internal AccountWatch(Session session, Func<AccountWatch, Task> read)
+        internal AccountWatch(Session session, bool followsGame, Func<AccountWatch, Task> read)
         {
-            (_session, _read) = (session, read);
+            (_session, _followsGame, _read) = (session, followsGame, read);
             session.Received += Receive;
             session.SecondPassed += Retry;
             _ = ReadAsync();
@@ -36,7 +37,7 @@ namespace Muster
 
         private void Receive(Message message)
         {
-            if (message is Welcome or BalancesChanged)
+            if (message is Welcome || message is BalancesChanged changed && (_followsGame || !changed.IsOfGame))
             {
                 _ = ReadAsync();
             }

@@ -75,12 +75,11 @@ namespace Muster
         }
 
         /// <summary>
-        /// Passes all balances to a listener: now, after each change from outside the player's game, after a game's
-        /// last write, and after a reconnect. Quick changes may share a call, and a call may repeat the balances.
-        /// Dispose of the result to stop the watch.
+        /// Passes all balances to a listener: now, after each change, and after a reconnect. Quick changes may share a
+        /// call, and a call may repeat the balances. Dispose of the result to stop the watch.
         /// </summary>
         public IDisposable WatchBalances(Action<IReadOnlyDictionary<string, long>> listener) =>
-            new AccountWatch(_session, async watch =>
+            new AccountWatch(_session, followsGame: true, async watch =>
             {
                 var balances = await BalancesAsync();
                 _session.Loop.Post(() => (watch.IsOn ? listener : null)?.Invoke(balances));

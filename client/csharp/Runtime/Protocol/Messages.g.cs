@@ -453,6 +453,7 @@ namespace Muster.Protocol
         ReceiptInvalid = 540,
         ReceiptUnchecked = 541,
         ReceiptRefunded = 542,
+        ConfigChanged = 550,
     }
 
     public enum ResetStep
@@ -5071,17 +5072,20 @@ namespace Muster.Protocol
     public sealed class BalancesChanged : Message
     {
         public long AccountId { get; set; }
+        public bool IsOfGame { get; set; }
         internal override int TemplateId => 865;
-        internal override int Length => 8;
+        internal override int Length => 9;
 
         internal override void Write(Block block)
         {
             block.PutNumber(0, 8, AccountId);
+            block.PutNumber(8, 1, IsOfGame ? 1 : 0);
         }
 
         internal override void Read(Block block)
         {
             AccountId = block.Number(0, 8);
+            IsOfGame = block.Number(8, 1) == 1;
         }
     }
 
@@ -5196,6 +5200,7 @@ namespace Muster.Protocol
         public int Start { get; set; }
         public string Method { get; set; } = "";
         public string Arguments { get; set; } = "";
+        public string Configs { get; set; } = "";
         internal override int TemplateId => 1000;
         internal override RetryRule RetryRule => RetryRule.Write;
         internal override int SinceVersion => 6;
@@ -5213,6 +5218,7 @@ namespace Muster.Protocol
             block.PutNumber(26, 4, (long)Start);
             block.PutData(Method, 48, nameof(Method));
             block.PutData(Arguments, 4096, nameof(Arguments));
+            block.PutData(Configs, 4096, nameof(Configs));
         }
 
         internal override void Read(Block block)
@@ -5225,6 +5231,7 @@ namespace Muster.Protocol
             Start = (int)block.Number(26, 4);
             Method = block.Text();
             Arguments = block.Text();
+            Configs = block.Text();
         }
     }
 
@@ -5426,6 +5433,23 @@ namespace Muster.Protocol
         {
             NextSeq = block.Number(0, 8);
             LastDatagram = (int)block.Number(8, 4);
+        }
+    }
+
+    public sealed class VersionReplaced : Message
+    {
+        public string Version { get; set; } = "";
+        internal override int TemplateId => 1890;
+        internal override int Length => 8;
+
+        internal override void Write(Block block)
+        {
+            block.PutWord(0, 8, Version);
+        }
+
+        internal override void Read(Block block)
+        {
+            Version = block.Word(0, 8);
         }
     }
 
@@ -5655,6 +5679,7 @@ namespace Muster.Protocol
             1030 => new DatagramsOffered(),
             1031 => new PlayerNumbering(),
             1032 => new SessionNumbering(),
+            1890 => new VersionReplaced(),
             _ => null,
         };
 
@@ -5930,6 +5955,7 @@ namespace Muster.Protocol
             RefusalCode.ReceiptInvalid => "The store has no such purchase for this app and account, or it is a subscription",
             RefusalCode.ReceiptUnchecked => "The store cannot confirm the purchase now; keep the receipt and redeem it later",
             RefusalCode.ReceiptRefunded => "The store has refunded or cancelled the purchase; finish it",
+            RefusalCode.ConfigChanged => "The balance data has changed since the client has read it",
             _ => code.ToString(),
         };
     }

@@ -25,8 +25,9 @@ namespace Muster
     public sealed class ServiceCalls
     {
         private readonly Session _session;
+        private readonly Configs _configs;
 
-        internal ServiceCalls(Session session) => _session = session;
+        internal ServiceCalls(Session session, Configs configs) => (_session, _configs) = (session, configs);
 
         /// <summary>
         /// Calls a method with a JSON object, and returns the JSON of its result. Calls run in their order, each once,
@@ -34,8 +35,10 @@ namespace Muster
         /// as the message.
         /// </summary>
         public async Task<string> CallAsync(string method, string arguments = "{}") =>
-            (await _session.RequestAsync(
-                new CallService { Method = method, Arguments = arguments, TakesParts = true })).Result;
+            (await _session.RequestAsync(new CallService
+            {
+                Method = method, Arguments = arguments, TakesParts = true, Configs = _configs.Entries
+            })).Result;
 
         /// <summary>
         /// Passes each notice of the account to a listener, the oldest first: those from the time offline, and each new
@@ -44,7 +47,7 @@ namespace Muster
         public IDisposable WatchNotices(Action<Notice> listener)
         {
             long handled = 0;
-            return new AccountWatch(_session, async watch =>
+            return new AccountWatch(_session, followsGame: false, async watch =>
             {
                 do
                 {

@@ -14,6 +14,8 @@ signal reconnecting(cause: MusterError)
 signal closed(cause: MusterError)
 ## Has the flags is_game_node_silent, is_game_paused, is_store_away and is_world_away.
 signal outages_changed(outages: Dictionary)
+## A file of balance data has changed since [method config] has given it. Read it again, and show the new prices.
+signal config_changed(data_name: String)
 
 enum Status { CLOSED, CONNECTING, ONLINE, RECONNECTING }
 enum Transport { WEB_SOCKET, UDP }
@@ -32,6 +34,7 @@ const Services := preload("services/services.gd")
 const Store := preload("accounts/store.gd")
 const Tickets := preload("rooms/tickets.gd")
 const _BrowserTimer := preload("session/browser_timer.gd")
+const _Configs := preload("session/configs.gd")
 const _Seating := preload("rooms/seating.gd")
 const _Session := preload("session/session.gd")
 const _Storage := preload("session/storage.gd")
@@ -97,6 +100,7 @@ var loss: float:
 
 var _session := _Session.new()
 var _seating := _Seating.new(_session)
+var _configs := _Configs.new(_session, _seating.versions, config_changed)
 var _browser_timer: _BrowserTimer
 var _outages := {}
 var _is_freed := false
@@ -106,7 +110,7 @@ func _init() -> void:
 	account = Account.new(_session)
 	profiles = Profiles.new(_session)
 	store = Store.new(_session)
-	services = Services.new(_session)
+	services = Services.new(_session, _configs)
 	rooms = Rooms.new(_seating)
 	tickets = Tickets.new(_seating)
 	party = Party.new(_seating, tickets)
@@ -180,14 +184,9 @@ func interrupt() -> void:
 
 ## Gives the public part of balance data as parsed JSON, with its own keys and with floats. Data that services read is
 ## of the current version. Other data is of the version of the player's seat, or else of that for new rooms.
+## From then on, a call of a service that reads other contents of this file is refused with CONFIG_CHANGED.
 func config(game: Variant, data_name: String) -> MusterResult:
-	var version := await _seating.versions.version_of(game)
-	if version.error:
-		return version
-	var file := await _seating.versions.read(version.value, "config/" + data_name)
-	if file._has("VERSION_UNKNOWN"):
-		file.error.message = "The game has no public balance data with the name " + data_name
-	return file._parsed()
+	return (await _configs.hand_out(game, data_name))._parsed()
 
 
 ## Sends a plain message of the protocol by its retry rule, and gives its reply.

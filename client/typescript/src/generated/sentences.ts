@@ -274,4 +274,5 @@ export const SENTENCES: Partial<Record<Code, string>> = {
     RECEIPT_INVALID: "The store has no such purchase for this app and account, or it is a subscription",
     RECEIPT_UNCHECKED: "The store cannot confirm the purchase now; keep the receipt and redeem it later",
     RECEIPT_REFUNDED: "The store has refunded or cancelled the purchase; finish it",
+    CONFIG_CHANGED: "The balance data has changed since the client has read it",
 };

@@ -544,6 +544,10 @@
             <type name="length" primitiveType="uint16" maxValue="4096"/>
             <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
         </composite>
+        <composite name="configsString" description="The balance data that a call names: at most 4,096 bytes. An entry that is cut off does not count">
+            <type name="length" primitiveType="uint16" maxValue="4096"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
         <composite name="valueString" description="A value of a service: at most 16,000 bytes of JSON">
             <type name="length" primitiveType="uint16" maxValue="16000"/>
             <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
@@ -954,6 +958,7 @@
             <validValue name="RECEIPT_INVALID" sinceVersion="7" description="The store has no such purchase for this app and account, or it is a subscription">540<?client class="final"?></validValue>
             <validValue name="RECEIPT_UNCHECKED" sinceVersion="7" description="The store cannot confirm the purchase now; keep the receipt and redeem it later">541<?client class="final"?></validValue>
             <validValue name="RECEIPT_REFUNDED" sinceVersion="8" description="The store has refunded or cancelled the purchase; finish it">542<?client class="final"?></validValue>
+            <validValue name="CONFIG_CHANGED" sinceVersion="8" description="The balance data has changed since the client has read it">550<?client class="final"?></validValue>
         </enum>
         <enum name="VersionState" encodingType="uint8" description="The place of a version of the games in its life">
             <validValue name="JAR" description="A jar of game.jars, which was never deployed">0</validValue>
@@ -3463,6 +3468,11 @@
 
     <sbe:message name="BalancesChanged" id="865" semanticType="session>player" sinceVersion="6" description="The balances or the notices may have changed, so read them again. Only a connection that has made a call gets this message">
         <field name="accountId" id="1" type="int64"/>
+        <field name="isOfGame" id="891" type="BooleanType" sinceVersion="8" description="TRUE after a write of the player's game, which brings no notices"/>
+    </sbe:message>
+
+    <sbe:message name="SeatBalancesStored" id="1891" semanticType="game>session" sinceVersion="8" description="A write of the game has changed the balances of a seated player. It is not repeated, since the last write of the seat is reported through the master">
+        <field name="userId" id="893" type="int64"/>
     </sbe:message>
 
     <sbe:message name="ReadLedger" id="866" semanticType="game>world" sinceVersion="6" description="Reads the next entries of a ledger. The reply is LedgerRead; there is none while the store is away">
@@ -5096,6 +5106,9 @@
         <field name="version" id="4" type="Keyword" sinceVersion="7" description="The version that the part is from. For balance data that services read, it is the current version. If it changes between two parts, read the file again"/>
         <data name="part" id="3" type="fileBytes"/>
     </sbe:message>
+    <sbe:message name="VersionReplaced" id="1890" semanticType="session>player" sinceVersion="8" description="Balance data may have changed, so read it again. Only a connection that has sent ReadVersionFile gets this message">
+        <field name="version" id="892" type="Keyword" description="The current version"/>
+    </sbe:message>
     <sbe:message name="VersionRecord" id="981" semanticType="master>master" sinceVersion="6" description="A version of the games">
         <field name="number" id="1" type="int64"/>
         <field name="version" id="2" type="Keyword"/>
@@ -5160,6 +5173,7 @@
         <field name="start" id="71" type="int32" sinceVersion="7" description="0, or nextStart of the previous reply"/>
         <data name="method" id="5" type="keyString" description="Such as shop.buy"/>
         <data name="arguments" id="6" type="argumentsString" description="An object with the parameters by name"/>
+        <data name="configs" id="890" type="configsString" sinceVersion="8" description="NAME=HASH; for each file of balance data that the player is shown. HASH is of the file's text, as in AnnounceTypes, in decimal. If the method reads one of these files and it has changed, the call is refused with CONFIG_CHANGED"/>
     </sbe:message>
     <sbe:message name="ServiceReplied" id="1001" semanticType="world>player,session" sinceVersion="6" description="The effects of a call are in the store">
         <field name="callId" id="1" type="int64"/>

@@ -52,6 +52,7 @@ final class Bar
     {
         final int rounds = call.load(Tab.class).rounds() + 1;
         call.require(rounds <= 2, "CLOSING_TIME");
+        call.require(call.config(Tavern.Menu.class).cost() > 0, "NO_MENU");
         call.save(new Tab(rounds));
         call.schedule("refill", call.nowMs(), new Refill(rounds));
         return rounds;

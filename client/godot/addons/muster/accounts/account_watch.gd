@@ -5,6 +5,7 @@ const Session := preload("../session/session.gd")
 const RETRY_SECONDS := 3
 
 var _session: Session
+var _follows_game: bool
 var _read_once: Callable
 var _is_on := false
 var _is_due := false
@@ -12,8 +13,9 @@ var _is_reading := false
 var _retry_seconds := 0
 
 
-func _init(session: Session, read_once: Callable) -> void:
+func _init(session: Session, follows_game: bool, read_once: Callable) -> void:
 	_session = session
+	_follows_game = follows_game
 	_read_once = read_once
 	session.received.connect(_on_message)
 	session.second_passed.connect(_on_second)
@@ -24,8 +26,8 @@ func switch(is_on: bool) -> void:
 	_read()
 
 
-func _on_message(message: String, _fields: Dictionary) -> void:
-	if message == "Welcome" or message == "BalancesChanged":
+func _on_message(message: String, fields: Dictionary) -> void:
+	if message == "Welcome" or message == "BalancesChanged" and (_follows_game or not fields.is_of_game):
 		_read()
 
 

@@ -20,7 +20,7 @@ var _watch: _AccountWatch
 
 func _init(session: _Session) -> void:
 	_session = session
-	_watch = _AccountWatch.new(session, _show_balances)
+	_watch = _AccountWatch.new(session, true, _show_balances)
 
 
 ## Gives a dictionary with the amount of each asset.
@@ -28,8 +28,7 @@ func balances() -> MusterResult:
 	return await _Pages.balances("ReadBalances", {}, _session)
 
 
-## Emits [signal balances_changed] now, after each change from outside the player's game, after a game's last write,
-## and after each login and reconnect.
+## Emits [signal balances_changed] now, after each change, and after each login and reconnect.
 func watch_balances(is_on := true) -> void:
 	_watch.switch(is_on)
 

@@ -7,23 +7,26 @@ signal notice_received(notice: Dictionary)
 
 const Stub := preload("stub.gd")
 const _AccountWatch := preload("../accounts/account_watch.gd")
+const _Configs := preload("../session/configs.gd")
 const _Session := preload("../session/session.gd")
 
 var _session: _Session
+var _configs: _Configs
 var _watch: _AccountWatch
 # By account, the last handled notice that the store may not have marked yet.
 var _handled: Dictionary[int, int] = {}
 
 
-func _init(session: _Session) -> void:
+func _init(session: _Session, configs: _Configs) -> void:
 	_session = session
-	_watch = _AccountWatch.new(session, _show_notices)
+	_configs = configs
+	_watch = _AccountWatch.new(session, false, _show_notices)
 
 
 ## Gives the result of a method such as "shop.buy" as parsed JSON, whose numbers are floats. Calls run in their order,
 ## each once, also across lost connections. A method's own refusal is CALL_DECLINED, with its code as the message.
 func invoke(method: String, arguments := {}) -> MusterResult:
-	var values := {method = method, takes_parts = true, arguments = Stub._json_of(arguments)}
+	var values := {method = method, takes_parts = true, arguments = Stub._json_of(arguments), configs = _configs.entries()}
 	return (await _session.request("CallService", values))._field("result")._parsed()
 
 

@@ -56,16 +56,20 @@ final class PlayerFacets
         guild = new GuildSession(channel, calls, writer);
         areas = new PlayerAreas(channel);
         versions = new VersionSession(channel, calls);
-        services = new ServiceSession(calls, writer);
+        services = new ServiceSession(calls, versions.shown()::entries, writer);
         plain = new PlainRequests(channel, calls, session.account(), ~writer);
-        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party, chat, store.watch(), versions, services };
+        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party, chat, store.watch(), versions, services,
+            versions.shown() };
     }
 
     /** Handles BalancesChanged. */
-    void onAccountChanged()
+    void onAccountChanged(final boolean isOfGame)
     {
         store.watch().onChanged();
-        services.onChanged();
+        if (!isOfGame)
+        {
+            services.onChanged();
+        }
     }
 
     void onWelcome(final long latestEventSeq)

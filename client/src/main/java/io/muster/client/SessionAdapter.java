@@ -85,7 +85,8 @@ final class SessionAdapter
         handlers.onGuildOfferChanged((it) -> player.facets().guild.on(it));
         handlers.onGuildMembership((it) -> player.facets().guild.on(it));
         handlers.onGuildChanged((it) -> player.facets().guild.on(it));
-        handlers.onBalancesChanged((it) -> player.facets().onAccountChanged());
+        handlers.onBalancesChanged((it) -> player.facets().onAccountChanged(it.isOfGame() == BooleanType.TRUE));
+        handlers.onVersionReplaced((it) -> player.facets().versions.shown().onChanged());
         handlers.onGuildStatesChanged((it) -> player.facets().guild.on(it));
         handlers.onRoomsFound((it) -> player.facets().rooms.on(it));
         handlers.onRoomsChanged((it) -> player.facets().rooms.on(it));
@@ -153,6 +154,10 @@ final class SessionAdapter
     {
         final CallRefusedException refusal = new CallRefusedException(message);
         session.onLoginRefused(message.callId(), refusal);
+        if (refusal.code() == RefusalCode.CONFIG_CHANGED)
+        {
+            player.facets().versions.shown().onChanged();
+        }
         player.facets().calls.onRefused(message.callId(), refusal);
     }
 

@@ -27,6 +27,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegionProbedDecoder;
 import io.muster.codecs.RoomsFoundDecoder;
 import io.muster.codecs.SeatAttachedDecoder;
+import io.muster.codecs.SeatBalancesStoredDecoder;
 import io.muster.codecs.SeatFlushedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
 import io.muster.codecs.SeatRefusedDecoder;
@@ -116,6 +117,7 @@ final class BackendMessageDispatcher implements BackendListener
     private final UserMuteChangedDecoder userMuteChanged = new UserMuteChangedDecoder();
 
     private final NodeSuspendedDecoder nodeSuspended = new NodeSuspendedDecoder();
+    private final SeatBalancesStoredDecoder seatBalancesStored = new SeatBalancesStoredDecoder();
     private final SeatWaitsForStoreDecoder seatWaitsForStore = new SeatWaitsForStoreDecoder();
     private final SeatsMovedDecoder seatsMoved = new SeatsMovedDecoder();
     private final SessionFeatures features;
@@ -325,6 +327,8 @@ final class BackendMessageDispatcher implements BackendListener
                 features.seats.on(seatRefused.wrapAndApplyHeader(buffer, offset, header));
             case SeatFlushedDecoder.TEMPLATE_ID ->
                 features.seats.on(seatFlushed.wrapAndApplyHeader(buffer, offset, header));
+            case SeatBalancesStoredDecoder.TEMPLATE_ID ->
+                features.balances.on(seatBalancesStored.wrapAndApplyHeader(buffer, offset, header));
             case SeatWaitsForStoreDecoder.TEMPLATE_ID ->
                 features.outages.on(seatWaitsForStore.wrapAndApplyHeader(buffer, offset, header));
             case RegionProbedDecoder.TEMPLATE_ID ->

@@ -149,7 +149,10 @@ final class PlayerMessageDispatcher implements InboundListener
             case UnwatchRoomsDecoder.TEMPLATE_ID ->
                 features.watches.on(player, unwatchRooms.wrapAndApplyHeader(buffer, offset, header));
             case ReadVersionFileDecoder.TEMPLATE_ID ->
+            {
                 features.versions.on(player, readVersionFile.wrapAndApplyHeader(buffer, offset, header));
+                features.versionNotices.onRead(player, readVersionFile.version());
+            }
             default -> forward(player, buffer, offset, length);
         }
     }

@@ -40,6 +40,7 @@ import io.muster.session.player.SessionNodeList;
 import io.muster.session.region.OwnRegion;
 import io.muster.session.ring.FrameRings;
 import io.muster.session.version.PublicFiles;
+import io.muster.session.version.VersionNotices;
 import io.muster.session.world.CallForwarder;
 import io.muster.session.world.WorldNodes;
 
@@ -82,6 +83,7 @@ final class SessionFeatures
     final ChatCalls chat;
     final OutageNotices outages;
     final PublicFiles versions;
+    final VersionNotices versionNotices;
     final PlayerPublisher publisher;
     private final Feature[] inOrder;
 
@@ -140,13 +142,14 @@ final class SessionFeatures
         accountGuard = new AccountGuard(clock, publisher, logins.names(), mutes, calls);
         outages = new OutageNotices(clock, players, publisher, world, region);
         versions = new PublicFiles(publisher);
+        versionNotices = new VersionNotices(clock.nanoTime(), players.slots(), versions, publisher);
         nearerNodes = new NearerNodes(publisher, sessionNodes, counters.nearerNodes, settings.namesNearerNodes);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
         inOrder = new Feature[]{
             region, nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
             watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages, balances, versions,
-            nearerNodes, new NodeListUpdates(players, publisher, sessionNodes) };
+            nearerNodes, new NodeListUpdates(players, publisher, sessionNodes), versionNotices };
     }
 
     void onRegistered()

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The facet of services. Applications use it as {@link PlayerServices}. */
 public final class ServiceSession implements PlayerServices, Facet
@@ -21,6 +22,7 @@ public final class ServiceSession implements PlayerServices, Facet
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final PendingCalls calls;
+    private final Supplier<String> configs;
     private final long writer;
 
     private Consumer<ReceivedNotice> listener;
@@ -31,9 +33,13 @@ public final class ServiceSession implements PlayerServices, Facet
     private boolean hasFailed;
     private long readNs;
 
-    /** @param writer a random number, which keeps the calls of this player apart from those of other clients. */
-    public ServiceSession(final PendingCalls calls, final long writer)
+    /**
+     * @param configs returns the field of CallService.
+     * @param writer  a random number, which keeps the calls of this player apart from those of other clients.
+     */
+    public ServiceSession(final PendingCalls calls, final Supplier<String> configs, final long writer)
     {
+        this.configs = configs;
         this.calls = calls;
         this.writer = writer;
     }
@@ -47,7 +53,8 @@ public final class ServiceSession implements PlayerServices, Facet
             return CompletableFuture.failedFuture(new CallRefusedException(RefusalCode.PAYLOAD_TOO_LARGE));
         }
         final StringBuilder result = new StringBuilder();
-        final CallService call = new CallService().takesParts(true).method(method).arguments(arguments);
+        final CallService call =
+            new CallService().takesParts(true).method(method).arguments(arguments).configs(configs.get());
         return calls.start(call, writer, ++lastNumber, (part) ->
         {
             result.append(part.result());

@@ -30,8 +30,8 @@ public interface PlayerStore
     CompletableFuture<Map<String, Long>> balances();
 
     /**
-     * Passes all balances of the account to a listener: now, after each change from outside the player's game, after a
-     * game's last write, and after a reconnect. Quick changes may share a call, and a call may repeat the balances.
+     * Passes all balances of the account to a listener: now, after each change, and after a reconnect. Quick changes
+     * may share a call, and a call may repeat the balances.
      *
      * @param listener replaces the previous listener; null stops the watch. A visitor's listener is not called.
      */

@@ -28,6 +28,11 @@ public interface PlayerVersions
      * Reads the public part of balance data as JSON. Data that services read is of the current version. Other data is
      * of the version of the player's seat, or else of that for new instances.
      * Fails with VERSION_UNKNOWN if the version has no such data.
+     * <p>
+     * From then on, a call of a service that reads other contents of this file is refused with CONFIG_CHANGED.
      */
     CompletableFuture<String> config(String game, String name);
+
+    /** Sets the listener that gets the name of each file that has changed since {@link #config} has returned it. */
+    void listenToConfig(Consumer<String> listener);
 }

@@ -40,6 +40,7 @@ public final class VersionSession implements PlayerVersions, Facet
     private final Map<String, FileText> files = new HashMap<>();
     private final FacetChannel channel;
     private final PendingCalls calls;
+    private final ShownConfigs shown;
     private Consumer<Outdated> listener;
     private boolean isWelcomed;
 
@@ -80,6 +81,12 @@ public final class VersionSession implements PlayerVersions, Facet
     {
         this.channel = channel;
         this.calls = calls;
+        shown = new ShownConfigs(channel, this::readConfig);
+    }
+
+    public ShownConfigs shown()
+    {
+        return shown;
     }
 
     @Override
@@ -113,6 +120,17 @@ public final class VersionSession implements PlayerVersions, Facet
 
     @Override
     public CompletableFuture<String> config(final String game, final String name)
+    {
+        return shown.handOut(game, name);
+    }
+
+    @Override
+    public void listenToConfig(final Consumer<String> newListener)
+    {
+        shown.listen(newListener);
+    }
+
+    private CompletableFuture<String> readConfig(final String game, final String name)
     {
         return send(game, find(game).map((it) -> it.types).orElse(0L)).thenCompose(
             (it) -> read(it.seatVersion.isEmpty() ? it.version : it.seatVersion, "config/" + name));

@@ -109,7 +109,11 @@ final class JavaApplication implements PlayerListener
             player.versions().listen((it) -> JavaResults.see("outdated", it.version()));
             player.versions().announce(GAME, GameShape.parse(shape));
         });
-        call("config", (name) -> player.versions().config(GAME, name));
+        call("config", (name) ->
+        {
+            player.versions().listenToConfig((changed) -> JavaResults.see("config changed", changed));
+            return player.versions().config(GAME, name);
+        });
     }
 
     private void addVerbsOfAccounts()

@@ -55,6 +55,7 @@ final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListe
     private List<Long> incoming;
     private GuildAction action;
     private RoomWatch watch;
+    private final List<String> changedConfigs = new ArrayList<>();
     private Outdated outdated;
     private boolean isProposed;
 
@@ -143,7 +144,12 @@ final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListe
                     .thenApply((version) -> !version.isEmpty() && versions.types(GAME) != 0);
             }
             case "types.outdated" -> List.of(outdated.game(), outdated.reason().split(" ")[0]);
-            case "types.config" -> versions.config(GAME, a);
+            case "types.config" ->
+            {
+                versions.listenToConfig(changedConfigs::add);
+                yield versions.config(GAME, a);
+            }
+            case "types.changed" -> changedConfigs.size();
             default -> ofFriends(verb, a, b);
         };
     }

@@ -10,11 +10,15 @@ import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.operate.StudioProject;
+import io.muster.node.Await;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -28,8 +32,14 @@ class BlockedAndDeletedTest
         package games;
         import io.muster.game.Config;
         import io.muster.game.service.*;
+        import io.muster.game.shared.*;
         @Config @Config.Public record Fares(int ticket) { }
+        record Toll() implements Question<Integer> { }
         @Service class Booth {
+            @Callable void ride(Call call) { call.grant("rides", call.config(Fares.class).ticket()); }
+            @Callable Answer<Integer> cross(Call call) {
+                return call.ask(SharedOwner.of("bridge", "1"), new Toll()).paying("rides", 1); }
+            @On(Hook.ASKED) int toll(Call call, Toll toll) { return call.config(Fares.class).ticket(); }
             @Callable int fare(Call call) { return call.config(Fares.class).ticket(); }
             @Callable void give(Call call, long to) { call.grant("pins", 1); call.transfer(to, "pins", 1); }
         }
@@ -78,11 +88,22 @@ class BlockedAndDeletedTest
         player.rooms().create("turnstile");
         players.await(ada::isSeated, ada);
         assertEquals("{\"ticket\":10}", resultOf(player.versions().config("turnstile", "fares")));
+        final List<String> changed = new CopyOnWriteArrayList<>();
+        player.versions().listenToConfig(changed::add);
+        resultOf(player.services().call("booth.ride", "{}"));
         deploy(project, 90);
         try
         {
+            awaitNewFares(ada, changed);
+            for (final String method : List.of("booth.ride", "booth.cross"))
+            {
+                assertEquals(RefusalCode.CONFIG_CHANGED, refusalOf(player.services().call(method, "{}")));
+            }
+            assertEquals(Map.of("rides", 10L), resultOf(player.store().balances()));
             assertEquals("{\"ticket\":90}", resultOf(player.versions().config("turnstile", "fares")));
             assertEquals("{\"size\":10}", resultOf(player.versions().config("turnstile", "steps")));
+            assertEquals("90", resultOf(player.services().call("booth.cross", "{}")));
+            changed.clear();
             player.leave(player.instanceId());
             players.await(() -> !ada.isSeated(), ada);
         }
@@ -90,6 +111,16 @@ class BlockedAndDeletedTest
         {
             operator.run("rollback");
         }
+        awaitNewFares(ada, changed);
+    }
+
+    /** The session node and the game node each learn of a release by themselves. */
+    private void awaitNewFares(final TestPlayer ada, final List<String> changed)
+    {
+        players.await(() -> changed.contains("fares"), ada);
+        Await.until(Operator.COMMAND_S, () -> "the old fare is refused",
+            () -> resultOf(ada.player().services().call("booth.fare", "{}").handle((fare, failure) -> fare == null)));
+        assertEquals(RefusalCode.CONFIG_CHANGED, refusalOf(ada.player().services().call("booth.fare", "{}")));
     }
 
     private void blockAndDelete(final Player ada)

@@ -15,6 +15,8 @@ public final class CallRules
 {
     /** In the argument of a purchase's hook, the member with the share of the items, unless that is 1. */
     public static final String PURCHASE_SHARE = "share";
+    /** The fact with the balance data that a player's call names, as in CallService. */
+    public static final String SEEN_CONFIGS = "configs";
 
     private static final Set<String> AWAY = Set.of("STORE_AWAY", "SERVICES_AWAY", "RATE_LIMITED");
     private static final Set<String> OBSTACLES =

@@ -17,6 +17,9 @@ public record CallResult(String code, String text, List<CallEffect> effects, Thr
     /** The code of a {@link io.muster.game.service.CallRefusal}. */
     public static final String DECLINED = "CALL_DECLINED";
 
+    /** The code of a call that has read other balance data than its caller has seen. */
+    public static final String OUTDATED = "CONFIG_CHANGED";
+
     /** The fact that a run reads when it uses its random numbers. */
     static final String RANDOM = "random";
 

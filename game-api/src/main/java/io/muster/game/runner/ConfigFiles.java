@@ -25,16 +25,17 @@ public final class ConfigFiles
         @Override
         protected Contents computeValue(final Class<?> record)
         {
-            final String file = "config/" + nameOf(record) + ".json";
+            final String name = nameOf(record);
+            final String file = "config/" + name + ".json";
             ConfigTypes.check(file, record);
             final ConfigReader reader = new ConfigReader(
                 JsonText.of(file, textOf(record, file)), !OldJarRule.LEADING_ZEROS.holdsFor(record));
             final Object value = ContextLoaders.call(record.getClassLoader(), () -> reader.readFile(record));
-            return new Contents(value, Collections.unmodifiableMap(reader.parts));
+            return new Contents(name, value, Collections.unmodifiableMap(reader.parts));
         }
     };
 
-    private record Contents(Object value, Map<String, Object> parts)
+    private record Contents(String name, Object value, Map<String, Object> parts)
     {
     }
 
@@ -79,6 +80,12 @@ public final class ConfigFiles
     public static Map<String, Object> partsOf(final Class<?> record)
     {
         return BY_RECORD.get(record).parts;
+    }
+
+    /** Returns the name of a record's file. Throws as {@link #check} does. */
+    static String fileOf(final Class<?> record)
+    {
+        return BY_RECORD.get(record).name;
     }
 
     private static String nameOf(final Class<?> record)

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 /** Writes the part of balance data that has {@link Config.Public} as JSON. An empty Optional is left out. */
 final class PublicConfig
 {
+    /** The order of {@link Map#copyOf} differs between processes, but all nodes must write the same text. */
+    private static final Class<?> UNORDERED = Map.of().getClass();
+
     /** By the class of a record, and by whether it is inside something public. */
     private final Map<List<?>, List<Shown>> shown = new HashMap<>();
     private final boolean keepsDigits;
@@ -52,7 +55,9 @@ final class PublicConfig
 
         if (value instanceof Map<?, ?> map)
         {
-            return map.entrySet().stream().map((it) -> json(it.getKey(), true) + ":" + json(it.getValue(), isPublic))
+            final Stream<String> members =
+                map.entrySet().stream().map((it) -> json(it.getKey(), true) + ":" + json(it.getValue(), isPublic));
+            return (map.getClass() == UNORDERED ? members.sorted() : members)
                 .collect(Collectors.joining(",", "{", "}"));
         }
 

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -69,6 +70,12 @@ public final class RunningCall implements Call
     /** It is kept, so that a method cannot catch it and go on. */
     private Stop stop;
 
+    private Predicate<String> isOutdated = (name) -> false;
+    private boolean isRedeeming;
+
+    /** The refusal for the first outdated file, with the reads before it. A later draw has had no part in it. */
+    private CallResult outdated;
+
     /** Ends a run early, for a reason of Muster's. */
     private static final class Stop extends Error
     {
@@ -93,8 +100,24 @@ public final class RunningCall implements Call
         random.useKey(input.key());
     }
 
+    /** @param test true for the name of a file of which the caller has seen other contents. */
+    RunningCall refusing(final Predicate<String> test)
+    {
+        isOutdated = test;
+        return this;
+    }
+
     /** Runs a method, which returns the JSON of its result. Errors of the JVM are thrown as by {@link GameRunner}. */
     public CallResult run(final Supplier<String> method)
+    {
+        final CallResult result = runToEnd(method);
+
+        // A store has been paid for a receipt, so its redemption never waits for the client. Only the end shows that.
+        return outdated == null || isRedeeming || result.failure() != null ||
+            effects().anyMatch((it) -> it.kind() == Verb.WANT) ? result : outdated;
+    }
+
+    private CallResult runToEnd(final Supplier<String> method)
     {
         String text = "";
         Throwable thrown = null;
@@ -187,6 +210,12 @@ public final class RunningCall implements Call
     @Override
     public <T> T config(final Class<T> record)
     {
+        final String name = ConfigFiles.fileOf(record);
+        if (outdated == null && isOutdated.test(name))
+        {
+            outdated = new CallResult(CallResult.OUTDATED, "config/" + name + ".json has changed since the client " +
+                "has read it", effects().filter((it) -> it.kind().compareTo(Verb.READ_BALANCE) <= 0).toList(), null);
+        }
         return ConfigFiles.valueOf(record);
     }
 
@@ -542,6 +571,7 @@ public final class RunningCall implements Call
     @Override
     public Purchase redeem(final Receipt receipt)
     {
+        isRedeeming = true;
         return new OutsideEffects(this, reads).redeem(receipt);
     }
 

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -190,12 +191,12 @@ public record ServiceMethod(String label, String trigger, String name, Map<Strin
     }
 
     /** Runs the method once, on this thread. */
-    CallResult run(final CallInput input)
+    CallResult run(final CallInput input, final Predicate<String> isOutdated)
     {
         final boolean isAsked = trigger.equals(Hook.ASKED.name());
         final RunningCall call =
             new RunningCall(input, method.getReturnType() != void.class && !isCallable() && !isAsked);
-        return call.run(() ->
+        return call.refusing(isOutdated).run(() ->
         {
             if (isAsked)
             {

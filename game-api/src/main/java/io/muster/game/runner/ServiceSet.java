@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The services of one jar. Immutable, and any thread may run a call. */
@@ -144,13 +145,20 @@ public final class ServiceSet
     /** Runs a call once, on this thread. */
     public CallResult run(final CallInput input)
     {
+        return run(input, (name) -> false);
+    }
+
+    /** @param isOutdated true for the name of balance data of which the caller has seen other contents. */
+    public CallResult run(final CallInput input, final Predicate<String> isOutdated)
+    {
         final ServiceMethod method = find(input.trigger(), input.name());
         if (method == null || input.trigger().equals(ServiceMethod.PLAYER) && !method.isForPlayers())
         {
             return new CallResult(method == null ? "METHOD_UNKNOWN" : "METHOD_FORBIDDEN", "", List.of(), null);
         }
         final Class<?> service = method.method().getDeclaringClass();
-        final CallResult result = ContextLoaders.call(service.getClassLoader(), () -> method.run(input));
+        final CallResult result =
+            ContextLoaders.call(service.getClassLoader(), () -> method.run(input, isOutdated));
         if (CallRules.isMisfit(result.code()) && input.trigger().equals(Hook.ACCOUNT_CREATED.name()) &&
             !OldJarRule.IGNORED_WELCOME.holdsFor(service))
         {

@@ -5,8 +5,10 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RunCallDecoder;
 import io.muster.codecs.match.TextHash;
+import io.muster.game.Document;
 import io.muster.game.guard.GameThread;
 import io.muster.game.guard.StepStopped;
+import io.muster.game.limit.CallRules;
 import io.muster.game.log.CallLog;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** A RunCall from its arrival to its reply. The first result counts: that of the method, or that of its time limit. */
 final class PendingRun
@@ -48,6 +51,7 @@ final class PendingRun
     /** Null if no version has the method. */
     LoadedVersion version;
     ServiceSet services = ServiceSet.NONE;
+    private Predicate<String> isOutdated = (name) -> false;
 
     /** Null if the run has waited too long for a thread, and gets no reply. */
     CallResult result;
@@ -93,6 +97,17 @@ final class PendingRun
         return origin.accountId == 0 && CHECKS.contains(input.trigger());
     }
 
+    /** Has the run compare the balance data that its caller names. A replay does not, since it may have other data. */
+    void compareConfigs(final List<LoadedVersion> serving)
+    {
+        final Document seen = input.account().document(CallInput.FACTS, CallRules.SEEN_CONFIGS);
+        if (seen != null)
+        {
+            isOutdated = new SeenConfigs(seen.text(), version.configHashes(),
+                serving.stream().map(LoadedVersion::configHashes).toList())::isOutdated;
+        }
+    }
+
     /** Starts the time of the run. @param halvings of its processor time, which keeps at least a fifth. */
     synchronized void schedule(final long nowNs, final int halvings)
     {
@@ -114,7 +129,7 @@ final class PendingRun
         {
             GameThread.beginStep(
                 (entry, hasStandby, processorNs, elapsedNs) -> processorNs >= budgetNs || isAnswered());
-            answer(GameLogs.call(log, () -> services.run(input)));
+            answer(GameLogs.call(log, () -> services.run(input, isOutdated)));
             // The time limit may have interrupted this thread, which goes on with another run.
             Thread.interrupted();
         }
@@ -176,6 +191,7 @@ final class PendingRun
         {
             isAnswered = true;
             result = first;
+            isRefused |= first != null && first.code().equals(CallResult.OUTDATED);
             onAnswered.accept(this);
         }
     }

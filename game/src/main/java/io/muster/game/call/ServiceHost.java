@@ -121,6 +121,7 @@ public final class ServiceHost
                 version.use();
                 run.version = version;
                 run.services = servicesOf(version);
+                run.compareConfigs(versions.serving());
                 lanes.computeIfAbsent(new LaneId(version.name, method.trigger(), method.name(), run.isOfVisitor()),
                     (same) -> new MethodLane(tools.threads())).add(run, runningNs);
                 return;

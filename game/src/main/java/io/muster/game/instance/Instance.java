@@ -271,6 +271,10 @@ public final class Instance implements InstanceAccounts.JoinListener
         final WriteOutcome outcome = accounts == null ? null : accounts.on(reply, nowNs);
         if (outcome != null)
         {
+            if (outcome.result() != WriteOutcome.Result.REFUSED && !outcome.balances().isEmpty())
+            {
+                seats.reportBalances(accounts.seatOf(reply));
+            }
             onOutcome(reply.fence(), outcome);
         }
     }

@@ -4,6 +4,7 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAttachedEncoder;
+import io.muster.codecs.SeatBalancesStoredEncoder;
 import io.muster.codecs.SeatFlushedEncoder;
 import io.muster.codecs.SeatOutputEncoder;
 import io.muster.codecs.SeatRefusedEncoder;
@@ -30,6 +31,7 @@ public final class PlayPublisher
     private final SeatRefusedEncoder seatRefused = new SeatRefusedEncoder();
     private final SeatFlushedEncoder seatFlushed = new SeatFlushedEncoder();
     private final SeatWaitsForStoreEncoder seatWaitsForStore = new SeatWaitsForStoreEncoder();
+    private final SeatBalancesStoredEncoder seatBalancesStored = new SeatBalancesStoredEncoder();
     private final RingBuffer ring;
     private final InstanceCounters counters;
     private final TickPackets tickPackets;
@@ -261,6 +263,16 @@ public final class PlayPublisher
                 .instanceId(instanceId)
                 .userId(seat.userId)
                 .isPaused(isPaused ? BooleanType.TRUE : BooleanType.FALSE);
+            ring.commit(index);
+        }
+    }
+
+    void seatBalancesStored(final Seat seat)
+    {
+        final int index = claim(seat.nodeId, SeatBalancesStoredEncoder.BLOCK_LENGTH);
+        if (index >= 0)
+        {
+            seatBalancesStored.wrapAndApplyHeader(ring.buffer(), index, header).userId(seat.userId);
             ring.commit(index);
         }
     }

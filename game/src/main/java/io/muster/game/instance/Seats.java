@@ -2,6 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.codecs.AttachSeatDecoder;
 import io.muster.codecs.Keyword;
+import io.muster.game.Game;
 import io.muster.game.Stage;
 import io.muster.game.output.KeptBroadcasts;
 import io.muster.game.output.OutputLimits;
@@ -308,6 +309,15 @@ final class Seats
             {
                 host.players().seatWaitsForStore(instanceId, seats[i], isPaused);
             }
+        }
+    }
+
+    /** Tells a player that the game has changed its balances. A new connection reads them anyway. */
+    void reportBalances(final int seat)
+    {
+        if (seat != Game.NO_SEAT && seats[seat].isAttached())
+        {
+            host.players().seatBalancesStored(seats[seat]);
         }
     }
 

@@ -7,6 +7,7 @@ import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The games of one version on this node. The library and each wheel hold it, and the last of them frees it. */
@@ -22,6 +23,7 @@ public final class LoadedVersion
 
     /** True once the library has let go, so that only instances keep this version. */
     volatile boolean isDropped;
+    volatile Map<String, String> configHashes = Map.of();
 
     private final AtomicInteger holders = new AtomicInteger(1);
     private final JarVersion loader;
@@ -63,6 +65,12 @@ public final class LoadedVersion
     public ServiceSet services()
     {
         return loader == null ? ServiceSet.NONE : loader.services();
+    }
+
+    /** Returns by name the hashes of the public balance data, as clients read it. It is empty until they can. */
+    public Map<String, String> configHashes()
+    {
+        return configHashes;
     }
 
     public boolean isDropped()

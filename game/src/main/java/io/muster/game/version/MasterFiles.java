@@ -6,6 +6,7 @@ import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
 import io.muster.game.runner.ConfigFiles;
 import io.muster.game.typed.TypedGameType;
+import io.muster.game.typed.wire.GameShape;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.VersionTransfer;
 import io.muster.node.version.ZipFiles;
@@ -112,6 +113,13 @@ public final class MasterFiles implements VersionSource
             .forEach((name) -> files.put(VersionFile.READ_BY_SERVICES + "config/" + name, new byte[0]));
         ZipFiles.write(scratch, files);
         masters.store(VersionFile.publicOf(version.name), scratch);
+
+        // Clients read the copy that was stored first, which an earlier release may have written differently.
+        masters.fetch(VersionFile.publicOf(version.name), scratch);
+        final Map<String, String> hashes = new TreeMap<>();
+        ZipFiles.read(scratch, (path) -> path.startsWith("config/"), VersionFile.BYTES_MAX).forEach((path, bytes) ->
+            hashes.put(path.substring("config/".length()), "" + GameShape.hashOf(new String(bytes, UTF_8))));
+        version.configHashes = hashes;
     }
 
     /** @param task receives a temporary file. */

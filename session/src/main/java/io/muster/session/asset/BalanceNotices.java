@@ -2,15 +2,19 @@ package io.muster.session.asset;
 
 import io.muster.codecs.BalancesChangedEncoder;
 import io.muster.codecs.BalancesReportedDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.SeatBalancesStoredDecoder;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.session.feature.Feature;
+import io.muster.session.player.NoticePace;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.concurrent.TimeUnit;
 
@@ -20,9 +24,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class BalanceNotices implements Feature
 {
-    /** Each notice causes a read of the store. So after a loss the notices follow at this mean interval. */
-    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    /** A game may write in each tick, and each notice causes a read of the store. */
+    private static final long GAME_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final BalancesChangedEncoder changed = new BalancesChangedEncoder();
@@ -32,8 +35,12 @@ public final class BalanceNotices implements Feature
     private final PlayerPublisher publisher;
     private final BitSet readers;
     private final BitSet due;
+    private final BitSet dueOfGame;
 
-    private long pacedNs;
+    /** By slot, the earliest time of the next notice about a write of the game. */
+    private final long[] nextOfGameNs;
+    private final NoticePace pace;
+    private final NoticePace paceOfGames;
 
     public BalanceNotices(final NanoClock clock, final Players players, final PlayerPublisher publisher)
     {
@@ -41,7 +48,11 @@ public final class BalanceNotices implements Feature
         this.publisher = publisher;
         readers = new BitSet(players.slots());
         due = new BitSet(players.slots());
-        pacedNs = clock.nanoTime();
+        dueOfGame = new BitSet(players.slots());
+        nextOfGameNs = new long[players.slots()];
+        Arrays.fill(nextOfGameNs, clock.nanoTime());
+        pace = new NoticePace(clock.nanoTime());
+        paceOfGames = new NoticePace(clock.nanoTime());
     }
 
     /** Notes a call, which this node does not decode. It may be ReadBalances. */
@@ -59,6 +70,15 @@ public final class BalanceNotices implements Feature
         }
     }
 
+    public void on(final SeatBalancesStoredDecoder packet)
+    {
+        final Player player = players.byUser(packet.userId());
+        if (player != null && readers.get(player.slot()))
+        {
+            dueOfGame.set(player.slot());
+        }
+    }
+
     public void onSlotsChanged()
     {
         due.or(readers);
@@ -73,18 +93,28 @@ public final class BalanceNotices implements Feature
     @Override
     public void sweep(final Player player, final long nowNs)
     {
-        if (due.get(player.slot()) && nowNs - pacedNs >= 0)
+        final int slot = player.slot();
+        if (due.get(slot) && pace.admits(nowNs))
         {
-            pacedNs = nowNs - Math.min(nowNs - pacedNs, BURST_NS) + INTERVAL_NS;
             send(player);
+        }
+        if (dueOfGame.get(slot) && nowNs - nextOfGameNs[slot] >= 0 && paceOfGames.admits(nowNs))
+        {
+            nextOfGameNs[slot] = nowNs + GAME_INTERVAL_NS;
+            dueOfGame.set(slot, !trySend(player, BooleanType.TRUE));
         }
     }
 
     /** Sends a notice now, or as soon as the connection has room. */
     public void send(final Player player)
     {
-        changed.wrapAndApplyHeader(message, 0, header).accountId(player.accountId);
-        due.set(player.slot(), !publisher.trySend(player, message, message.capacity()));
+        due.set(player.slot(), !trySend(player, BooleanType.FALSE));
+    }
+
+    private boolean trySend(final Player player, final BooleanType isOfGame)
+    {
+        changed.wrapAndApplyHeader(message, 0, header).accountId(player.accountId).isOfGame(isOfGame);
+        return publisher.trySend(player, message, message.capacity());
     }
 
     @Override
@@ -92,5 +122,6 @@ public final class BalanceNotices implements Feature
     {
         readers.clear(player.slot());
         due.clear(player.slot());
+        dueOfGame.clear(player.slot());
     }
 }

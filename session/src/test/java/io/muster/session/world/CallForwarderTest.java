@@ -1,28 +1,34 @@
 package io.muster.session.world;
 
 import io.muster.codecs.BalancesChangedDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PlayerCallDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatBalancesStoredEncoder;
 import io.muster.session.RawPlayer;
 import io.muster.session.ReceivedMessage;
 import io.muster.session.ScriptedWorld;
 import io.muster.session.SessionFixture;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 import static io.muster.session.ScriptedWorld.documentWritten;
 import static io.muster.session.ScriptedWorld.readBalances;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class CallForwarderTest
 {
@@ -67,6 +73,31 @@ class CallForwarderTest
         final List<ReceivedMessage> notices = new ArrayList<>();
         fixture.awaitInTime(() -> Optional.ofNullable(player.receive()).map(notices::add).isPresent());
         assertEquals(BalancesChangedDecoder.TEMPLATE_ID, notices.get(0).templateId());
+    }
+
+    @Test
+    void shouldTellOfTheWritesOfAGameOnceASecond()
+    {
+        world.slots(41);
+        world.logIn(player, 500);
+        player.sendMessage(readBalances(8, 0));
+        awaitCall();
+        final long startNs = fixture.nowNs();
+
+        final List<BooleanType> notices = new ArrayList<>();
+        fixture.awaitInTime(() ->
+        {
+            final ExpandableArrayBuffer packet = new ExpandableArrayBuffer();
+            fixture.backend.enqueuePacket(packet, new SeatBalancesStoredEncoder()
+                .wrapAndApplyHeader(packet, 0, new MessageHeaderEncoder()).userId(500).encodedLength());
+            Optional.ofNullable(player.receive()).filter((it) -> it.templateId() == BalancesChangedDecoder.TEMPLATE_ID)
+                .ifPresent((it) -> notices.add(new BalancesChangedDecoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(it.bytes()), 0, new MessageHeaderDecoder()).isOfGame()));
+            return notices.size() == 3;
+        });
+
+        assertEquals(Collections.nCopies(3, BooleanType.TRUE), notices);
+        assertTrue(fixture.nowNs() - startNs >= TimeUnit.SECONDS.toNanos(2));
     }
 
     @Test

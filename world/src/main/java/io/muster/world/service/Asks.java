@@ -1,5 +1,6 @@
 package io.muster.world.service;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
@@ -24,9 +25,21 @@ record Asks(ServiceParts parts)
     /** Begins the receipt of a call that asks, which only says where the answer is. No JSON begins so. */
     private static final String POINTER = "?";
 
-    /** The text of the task. @param label of the method that asks, for the ledger. */
-    record Posed(String key, long callerId, boolean isOfBackend, String label, String value, Goods goods)
+    /**
+     * The text of the task.
+     *
+     * @param label   of the method that asks, for the ledger.
+     * @param configs of the call that asks, since the answer may set the price.
+     */
+    record Posed(
+        String key, long callerId, boolean isOfBackend, String label, String value, Goods goods,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String configs)
     {
+        Posed
+        {
+            configs = configs == null ? "" : configs;
+        }
+
         static Posed of(final Task ask)
         {
             return Task.read(ask.text(), Posed.class);
@@ -58,8 +71,8 @@ record Asks(ServiceParts parts)
     private static Request requestOf(final Task ask)
     {
         final Posed posed = Posed.of(ask);
-        return new Request(
-            ask.account(), Trigger.ASKED, ask.name(), posed.value, Request.KEYS, ask.id(), null, null, false, posed);
+        return new Request(ask.account(), Trigger.ASKED, ask.name(), posed.value, Request.KEYS, ask.id(), null, null,
+            false, posed, posed.configs);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.muster.codecs.Trigger;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.game.limit.CallRules;
 import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
 import io.muster.world.store.NewEntry;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
  * @param key     of the random numbers of work, which all its attempts share; or null.
  * @param takesParts true if the caller can receive a result that is longer than one message.
  * @param question   of the trigger ASKED, or null.
+ * @param configs    the balance data that a player has seen, as in CallService; else empty.
  */
 record Request(
     long owner,
@@ -35,7 +37,8 @@ record Request(
     Document work,
     byte[] key,
     boolean takesParts,
-    Asks.Posed question)
+    Asks.Posed question,
+    String configs)
 {
     /** In the arguments of a timer, separates its value from the response to a request. JSON has no such character. */
     static final String BEFORE_RESPONSE = "\n";
@@ -48,6 +51,14 @@ record Request(
 
     private static final Retention OF_CALLS = new Retention(256, TimeUnit.DAYS.toMillis(7));
     private static final Retention OF_KEYS = new Retention(1_000_000, TimeUnit.DAYS.toMillis(30));
+
+    /** Creates a request that no player has made. */
+    Request(
+        final long owner, final Trigger trigger, final String name, final String arguments, final String list,
+        final long receipt, final Document work, final byte[] key, final boolean takesParts, final Asks.Posed question)
+    {
+        this(owner, trigger, name, arguments, list, receipt, work, key, takesParts, question, "");
+    }
 
     /** Returns a request that nobody repeats: a check, or a hook with a document of its own. */
     static Request of(final long owner, final Trigger hook, final String value)
@@ -96,6 +107,10 @@ record Request(
         if (question != null)
         {
             facts.put("question", question.toFact());
+        }
+        if (!configs.isEmpty())
+        {
+            facts.put(CallRules.SEEN_CONFIGS, configs);
         }
         if (value().length() < arguments.length())
         {

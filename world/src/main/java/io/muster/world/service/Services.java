@@ -182,7 +182,7 @@ public final class Services
         if (admits(caller))
         {
             final Request request = new Request(caller.accountId(), Trigger.PLAYER, call.method(), call.arguments(),
-                Request.CALLS, receipt, null, null, call.takesParts() == BooleanType.TRUE, null);
+                Request.CALLS, receipt, null, null, call.takesParts() == BooleanType.TRUE, null, call.configs());
             final int start = request.takesParts() ? Math.max(0, call.start()) : 0;
             (start == 0 ? parts.calls.submit(request) : ResultParts.stored(
                 parts.store, request.owner(), request.list(), request.receipt(), request.digest()))

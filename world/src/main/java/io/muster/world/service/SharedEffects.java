@@ -101,7 +101,8 @@ final class SharedEffects
         final Request request = call.request;
         ask = new Task(Task.Sort.ASK, parts.environment.nextId(), call.id, call.timeMs, Owners.ofShared(it.name()),
             recordAndValue[0], Task.textOf(new Asks.Posed(it.name(), Books.accountOf(request.owner()),
-            request.trigger() == Trigger.BACKEND, call.label, recordAndValue[1], Goods.of(run))), null, null, 0);
+            request.trigger() == Trigger.BACKEND, call.label, recordAndValue[1], Goods.of(run), request.configs())),
+            null, null, 0);
         plan.changes().add(askPut());
         return exists(it.name())
             .thenAccept((exists) -> Futures.require(exists ? RefusalCode.NONE : RefusalCode.RECEIVER_UNKNOWN));

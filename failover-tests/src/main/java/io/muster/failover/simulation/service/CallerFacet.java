@@ -90,7 +90,7 @@ final class CallerFacet implements PlayerFacet
             .writer(accountId).number(number)
             .method(call.action == Bank.Action.ASK ? "bank.ask" : "bank.act")
             .arguments("{\"number\":" + number + ",\"action\":\"" + call.action + "\",\"other\":" + call.other + "}")
-            .limit());
+            .configs("").limit());
     }
 
     @Override

@@ -84,7 +84,7 @@ public final class PortalFeature implements SimulatedFeature
             player.send(buffer, new CallServiceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
                 .callId(FIRST_CALL_ID + calls).attempt(attempt).writer(store.accountOf(player)).number(calls)
                 .method("portal.open").arguments("{\"order\":\"o" + calls + "\",\"userId\":" + player.userId() +
-                ",\"isParty\":" + isParty + ",\"isBroken\":" + isBroken + "}").limit());
+                ",\"isParty\":" + isParty + ",\"isBroken\":" + isBroken + "}").configs("").limit());
         }
     }
 

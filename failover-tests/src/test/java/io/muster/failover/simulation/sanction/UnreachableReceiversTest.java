@@ -265,7 +265,8 @@ class UnreachableReceiversTest implements PlayerFacet, SimulatedFeature
     {
         return send(caller, new CallServiceEncoder().wrapAndApplyHeader(buffer, 0, header).writer(1).number(callId)
             .method("post." + method)
-            .arguments("{\"act\":\"" + act + "\",\"other\":\"" + other + "\",\"offer\":" + offer + "}").limit());
+            .arguments("{\"act\":\"" + act + "\",\"other\":\"" + other + "\",\"offer\":" + offer + "}")
+            .configs("").limit());
     }
 
     /** Repeats the call as an SDK does, since back-pressure drops packets. */

@@ -94,7 +94,7 @@ final class ServedWorld implements PlayerFacet
         reply = null;
         final int length = new CallServiceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .callId(++callId).attempt((short)0).writer(1).number(callId).method(method).arguments(jsonOf(arguments))
-            .limit();
+            .configs("").limit();
         // Back-pressure drops packets, so the call is repeated as by an SDK.
         for (int ms = 0; reply == null && ms < WAIT_MS; ms++)
         {

@@ -65,6 +65,12 @@ public record GameShape(String text, Shape state, Shape inputs, Shape events)
     /** Returns the number by which a client announces these types: the low 40 bits of the text's FNV-1a. */
     public long hash()
     {
+        return hashOf(text);
+    }
+
+    /** Returns the number by which a client names a text: its types, or its balance data. */
+    public static long hashOf(final String text)
+    {
         long hash = 0xCBF2_9CE4_8422_2325L;
         for (final byte next : text.getBytes(StandardCharsets.UTF_8))
         {
