@@ -10,6 +10,7 @@ const Services := preload("generated/services.gd")
 const SENTENCES := {
 	ALREADY_CLAIMED = "Come back tomorrow.",
 	BALANCE_TOO_LOW = "You do not have enough for that.",
+	CONFIG_CHANGED = "The prices have changed. Have another look.",
 	RECEIVER_UNKNOWN = "Type the name of another player.",
 }
 
@@ -18,6 +19,7 @@ var _service := Services.MMetaService.new(Muster)
 
 func _ready() -> void:
 	%Daily.pressed.connect(_claim)
+	Muster.config_changed.connect(_show_prices.unbind(1))
 	Muster.store.balances_changed.connect(_show_things)
 	Muster.store.watch_balances()
 	Muster.services.notice_received.connect(_on_notice)
@@ -25,16 +27,22 @@ func _ready() -> void:
 
 
 func open() -> void:
+	if await _show_prices():
+		show()
+
+
+## A call is refused if the prices have changed since this read.
+func _show_prices() -> bool:
 	var prices := await Muster.config(Game, "prices")
 	if prices.error:
 		told.emit(prices.error.message)
-		return
+		return false
 	for button in %Items.get_children():
 		button.queue_free()
 	for item: String in prices.value.items:
 		_add_button("Buy %s for %d" % [item, prices.value.items[item]], _buy.bind(item))
 		_add_button("Give", _give.bind(item))
-	show()
+	return true
 
 
 func _add_button(text: String, action: Callable) -> void:

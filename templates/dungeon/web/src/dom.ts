@@ -8,7 +8,9 @@ const TOAST_MS = 5_000;
 const SENTENCES: Record<string, string> = {
     BALANCE_TOO_LOW: 'You need more gold for that.',
     BAD_BID: 'A bid must be above the last bid, and a price above 0.',
+    CONFIG_CHANGED: 'The prices have changed. Have another look.',
     GONE: 'That rune is gone.',
+    OTHER_LEVEL: 'You have that level already.',
     SOLD_OUT: 'The smith has nothing better.',
     TICKET_CANCELLED: 'The search has ended.'
 };

@@ -38,7 +38,12 @@ export class Panels {
 
     constructor(private readonly client: Client, private readonly room: TownRoom) {
         this.#auctions = new AuctionHouse(client);
-        client.config<Prices>(town, 'prices').then(it => this.#prices = it, toast);
+        this.readPrices();
+    }
+
+    /** A purchase is refused if the prices have changed since this read. */
+    readPrices(): void {
+        this.client.config<Prices>(town, 'prices').then(it => this.#prices = it, toast);
     }
 
     get open(): Panel | undefined {
@@ -109,7 +114,8 @@ export class Panels {
     #smith({ gear }: Citizen, gold: number): Node[] {
         return [make('h2', 'The smith'), make('div.cards', ...UPGRADES.map(([upgrade, field, art, title, text]) => {
             const price = this.#prices?.levels[gear[field]];
-            const buy = (): Promise<void> => this.client.services.of(Camp).buy(upgrade).then(() => play('coin'));
+            const buy = (): Promise<void> =>
+                this.client.services.of(Camp).buy(upgrade, gear[field] + 1).then(() => play('coin'));
             const made = card('.' + upgrade, buy, art, `${title} +${gear[field]}`, text);
             made.append(make('b.gold', price === undefined ? 'Sold out' : `${price} gold`));
             made.disabled = price === undefined || price > gold;

@@ -90,6 +90,7 @@ export function playTown(client: Client, room: TownRoom): () => void {
     };
 
     const stops = [
+        client.on('configChanged', () => panels.readPrices()),
         client.store.watchBalances(newest => balances = newest),
         room.watch(state => state.citizens, {
             change: (now, _, before) => now.gear !== before.gear && sparks(now, 0xffe872, 24, 40)

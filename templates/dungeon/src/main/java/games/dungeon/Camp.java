@@ -79,10 +79,13 @@ final class Camp
         call.save(new Gear(role, gear.weapon, gear.armor, gear.charm));
     }
 
+    /** The price depends on the level, so the page names the one that it offers. A double click buys only that one. */
     @Callable
-    void buy(final Call call, final Upgrade upgrade)
+    void buy(final Call call, final Upgrade upgrade, final int level)
     {
-        call.spend(GOLD, call.config(Prices.class).levels().get(raise(call, upgrade, 1)));
+        final int former = raise(call, upgrade, 1);
+        call.require(level == former + 1, "OTHER_LEVEL");
+        call.spend(GOLD, call.config(Prices.class).levels().get(former));
     }
 
     /** Returns the former level. */

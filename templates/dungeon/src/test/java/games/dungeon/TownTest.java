@@ -33,7 +33,7 @@ class TownTest
         rehearsal.join(0, "ann", ANN);
 
         services.run(ANN, (call) -> camp.choose(call, Role.MAGE));
-        services.run(ANN, (call) -> camp.buy(call, Upgrade.WEAPON));
+        services.run(ANN, (call) -> camp.buy(call, Upgrade.WEAPON, 1));
         town.tick();
 
         assertEquals(new Gear(Role.MAGE, 1, 0, 0), town.state().citizens.get(0).gear);
@@ -41,12 +41,25 @@ class TownTest
     }
 
     @Test
-    void shouldSellNothingWithoutTheGold()
+    void shouldSellOnlyTheLevelThatThePlayerHasSeen()
     {
-        services.run(ANN, (call) -> camp.buy(call, Upgrade.WEAPON));
+        services.run(ANN, (call) -> call.grant("gold", 10_000));
+        services.run(ANN, (call) -> camp.buy(call, Upgrade.WEAPON, 1));
 
         final CallRefusal refusal =
-            assertThrows(CallRefusal.class, () -> services.run(ANN, (call) -> camp.buy(call, Upgrade.ARMOR)));
+            assertThrows(CallRefusal.class, () -> services.run(ANN, (call) -> camp.buy(call, Upgrade.WEAPON, 1)));
+
+        assertEquals("OTHER_LEVEL", refusal.code());
+        assertEquals(1, services.store().account(ANN).load(Gear.class).weapon());
+    }
+
+    @Test
+    void shouldSellNothingWithoutTheGold()
+    {
+        services.run(ANN, (call) -> camp.buy(call, Upgrade.WEAPON, 1));
+
+        final CallRefusal refusal =
+            assertThrows(CallRefusal.class, () -> services.run(ANN, (call) -> camp.buy(call, Upgrade.ARMOR, 1)));
 
         assertEquals("BALANCE_TOO_LOW", refusal.code());
         assertEquals(0, services.store().account(ANN).load(Gear.class).armor());
