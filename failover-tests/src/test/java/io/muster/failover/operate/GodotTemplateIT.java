@@ -40,6 +40,7 @@ class GodotTemplateIT
                 shop(ann, bob);
                 play(ann, bob);
                 saveDuringPlay(project, bob);
+                changePrice(project, bob);
             }
             assertTrue(Files.readString(godot.folder().resolve("generated/my-game.gd")).contains("hit_points: int"));
         }
@@ -78,6 +79,14 @@ class GodotTemplateIT
         project.await("Rebuilt after", 1);
         Await.until(Operator.COMMAND_S, () -> "a new room: " + bob.execute("texts"),
             () -> !bob.execute("room").equals(room));
+    }
+
+    private static void changePrice(final DevProject project, final Driver bob) throws IOException
+    {
+        project.save("config/prices.json", "\"cap\": 15", "\"cap\": 7");
+        expect(bob, "texts", "Buy cap for 7");
+        act(bob, "press Buy cap");
+        expect(bob, "texts", "3 cap");
     }
 
     private static void act(final Driver player, final String... steps)
