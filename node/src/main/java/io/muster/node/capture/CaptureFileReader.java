@@ -6,7 +6,6 @@ import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -20,7 +19,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import java.util.zip.ZipException;
 
 /**
  * Reads one file of a capture, batch by batch. The files of Chronicle Queue consist of documents, each at a multiple of
@@ -64,10 +62,6 @@ final class CaptureFileReader implements AutoCloseable
         try
         {
             open();
-        }
-        catch (final ZipException | EOFException ex)
-        {
-            fail("the archive is cut off or damaged: " + ex.getMessage());
         }
         catch (final IOException ex)
         {
@@ -148,7 +142,7 @@ final class CaptureFileReader implements AutoCloseable
             }
             at = BitUtil.align(body + length, Integer.BYTES);
         }
-        return false;
+        return compressed != null && compressed.isCut() && fail("the archive is cut off at byte " + size);
     }
 
     private boolean take(final long body, final int length)

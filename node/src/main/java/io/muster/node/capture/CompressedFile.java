@@ -6,6 +6,9 @@ import com.github.luben.zstd.util.Native;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,7 +20,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /**
@@ -39,10 +44,11 @@ final class CompressedFile implements AutoCloseable
     private final byte[] block = new byte[BLOCK_BYTES];
     private final long size;
     private int loaded = -1;
+    private boolean isCut;
 
     CompressedFile(final Path path) throws IOException
     {
-        zip = new ZipFile(path.toFile());
+        zip = open(path);
         blocks = zip.stream().toList();
         if (!blocks.isEmpty() && blocks.get(0).getName().endsWith(FRAME) && !hasZstd())
         {
@@ -51,6 +57,47 @@ final class CompressedFile implements AutoCloseable
                 "not load from the temporary directory; name another with JAVA_TOOL_OPTIONS=-DZstdTempFolder=DIR");
         }
         size = blocks.isEmpty() ? 0 : (blocks.size() - 1L) * BLOCK_BYTES + load(blocks.size() - 1);
+    }
+
+    /** A cut archive has lost its directory, which comes last. A temporary copy of its entries gets a new one. */
+    private ZipFile open(final Path path) throws IOException
+    {
+        try
+        {
+            return new ZipFile(path.toFile());
+        }
+        catch (final ZipException | EOFException ex)
+        {
+            isCut = true;
+        }
+        final Path copy = Files.createTempFile("muster-capture", SUFFIX);
+        try
+        {
+            copyEntries(path, copy);
+            return new ZipFile(copy.toFile(), ZipFile.OPEN_READ | ZipFile.OPEN_DELETE);
+        }
+        finally
+        {
+            Files.deleteIfExists(copy);
+        }
+    }
+
+    private static void copyEntries(final Path cut, final Path copy) throws IOException
+    {
+        try (ZipInputStream in = new ZipInputStream(new BufferedInputStream(Files.newInputStream(cut)));
+            ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(copy))))
+        {
+            out.setLevel(Deflater.BEST_SPEED);
+            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry())
+            {
+                out.putNextEntry(new ZipEntry(entry.getName()));
+                in.transferTo(out);
+            }
+        }
+        catch (final ZipException | EOFException | IllegalArgumentException end)
+        {
+            // The copy has all that precedes the cut.
+        }
     }
 
     private static boolean hasZstd()
@@ -116,7 +163,13 @@ final class CompressedFile implements AutoCloseable
         }
     }
 
-    /** Returns the length of the original file. */
+    /** True if the end of the archive is missing. */
+    boolean isCut()
+    {
+        return isCut;
+    }
+
+    /** Returns the length of the original file, or of the blocks before a cut. */
     long size()
     {
         return size;

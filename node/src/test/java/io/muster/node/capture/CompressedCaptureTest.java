@@ -89,10 +89,21 @@ class CompressedCaptureTest extends CaptureFixture
         Files.write(first(), bytes);
         final int ofOtherBlocks = salvaged();
         assertTrue(ofOtherBlocks > 2 * MESSAGES / 3 && ofOtherBlocks < MESSAGES, ofOtherBlocks + " messages");
+    }
 
-        Files.write(first(), Arrays.copyOf(bytes, bytes.length / 2));
+    @Test
+    void shouldReadACutFileUpToTheCut() throws IOException
+    {
+        final byte[] bytes = Files.readAllBytes(first());
+        Files.write(first(), new byte[0]);
+        final int ofSecondFile = salvaged();
+        final int ofFirstFile = MESSAGES - ofSecondFile;
 
-        assertTrue(salvaged() > 0);
+        for (int tenths = 1; tenths < 10; tenths++)
+        {
+            Files.write(first(), Arrays.copyOf(bytes, bytes.length * tenths / 10));
+            assertEquals(tenths / 10.0, (salvaged() - ofSecondFile) / (double)ofFirstFile, 0.15);
+        }
     }
 
     @Test
