@@ -315,9 +315,11 @@ public final class ServiceRehearsal
         {
             throw new IllegalStateException("no method has @On(Hook.TIMER) for the record " + recordAndValue[0]);
         }
-        return apply(timer.accountId(), services.run(inputOf(timer.accountId(), Hook.TIMER.name(), recordAndValue[0],
-            valueAndResponse[0], valueAndResponse.length == 1 ? Map.of() : Map.of("response", valueAndResponse[1]))),
-            false);
+        final CallResult result = services.run(inputOf(timer.accountId(), Hook.TIMER.name(), recordAndValue[0],
+            valueAndResponse[0], valueAndResponse.length == 1 ? Map.of() : Map.of("response", valueAndResponse[1])));
+        final String code = apply(timer.accountId(), result, false);
+        final boolean acceptsOffer = result.effects().stream().anyMatch((it) -> it.kind() == CallEffect.Verb.ACCEPT);
+        return CallRules.awaitsBalance(code, acceptsOffer) ? "CALL_FAILED" : code;
     }
 
     /** In a cluster, a refused hook of a purchase is failed work. */

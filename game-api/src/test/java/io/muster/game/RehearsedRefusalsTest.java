@@ -30,6 +30,10 @@ class RehearsedRefusalsTest implements GameType, Game
     {
     }
 
+    record Trim()
+    {
+    }
+
     @Service
     static final class Tailor
     {
@@ -44,6 +48,13 @@ class RehearsedRefusalsTest implements GameType, Game
         void sew(final Call call, final Coat coat)
         {
             call.save(coat);
+        }
+
+        @On(Hook.TIMER)
+        void trim(final Call call, final Trim trim)
+        {
+            call.spend("lace", 1);
+            call.grant("collar", 1);
         }
     }
 
@@ -60,6 +71,16 @@ class RehearsedRefusalsTest implements GameType, Game
         services.advance(Duration.ofSeconds(1));
 
         assertEquals(new Coat(2), game.store().account(ANN).load(Coat.class));
+    }
+
+    @Test
+    void shouldKeepATimerUntilTheAccountCanPay()
+    {
+        services.run(ANN, (call) -> call.schedule("trim", call.nowMs(), new Trim()));
+        services.run(ANN, (call) -> call.grant("lace", 2));
+        services.advance(Duration.ofMinutes(5));
+
+        assertEquals(1, game.store().account(ANN).balance("collar"));
     }
 
     @Test

@@ -47,10 +47,19 @@ public final class CallRules
         return isMisfit(code) || FAILURES.contains(code);
     }
 
-    /** True if a timer or a hook waits for a repair of the cluster or the code. Any other outcome uses it up. */
+    /** True if a timer or a hook waits for a repair of the cluster or the code. */
     public static boolean mayPass(final String code)
     {
         return isAway(code) || isFault(code) || OBSTACLES.contains(code);
+    }
+
+    /**
+     * True if a timer becomes failed work because a balance cannot take its effects. An offer that the timer cannot
+     * accept returns to its maker, so nothing is lost then.
+     */
+    public static boolean awaitsBalance(final String code, final boolean acceptsOffer)
+    {
+        return !acceptsOffer && (code.equals("BALANCE_TOO_LOW") || code.equals("BALANCE_TOO_HIGH"));
     }
 
     /** True if this outcome of ACCOUNT_CREATED refuses the calls of the account. */

@@ -56,7 +56,7 @@ interface CallPolicy
     }
 
     /** Returns a refusal as it counts. The call is at fault if that is another one. */
-    default Reply onRefused(final Reply refusal)
+    default Reply onRefused(final Reply refusal, final Run runOrNull)
     {
         return refusal;
     }

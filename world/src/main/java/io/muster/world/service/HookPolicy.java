@@ -1,6 +1,9 @@
 package io.muster.world.service;
 
+import io.muster.codecs.EffectKind;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
+import io.muster.game.limit.CallRules;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 
@@ -13,6 +16,21 @@ record HookPolicy(ServiceParts parts, Request request) implements CallPolicy
     public boolean followsWelcome()
     {
         return request.trigger() != Trigger.ACCOUNT_DELETED;
+    }
+
+    /**
+     * A timer, a send or the end of a match may stand for goods, so a balance must not use it up. A visit is left out,
+     * since a few accounts that cannot pay would stop it for all.
+     */
+    @Override
+    public Reply onRefused(final Reply refusal, final Run runOrNull)
+    {
+        final boolean mayCarryGoods =
+            request.work() != null && (request.trigger() == Trigger.TIMER || request.trigger() == Trigger.MATCH_ENDED);
+        return mayCarryGoods && runOrNull != null &&
+            CallRules.awaitsBalance(refusal.code().name(), runOrNull.has(EffectKind.ACCEPT)) ?
+            new Reply(RefusalCode.CALL_FAILED, "the method is refused with " + refusal.code(), refusal.callId()) :
+            refusal;
     }
 
     /** A job stores its next timer. */

@@ -14,7 +14,7 @@ record PurchasePolicy(Request request) implements CallPolicy
     private static final Retention OF_ACCOUNT = new Retention(100_000, Retention.FOR_EVER);
 
     @Override
-    public Reply onRefused(final Reply refusal)
+    public Reply onRefused(final Reply refusal, final Run runOrNull)
     {
         return refusal.mayPass() ? refusal : new Reply(RefusalCode.CALL_FAILED, "the hook is refused with " +
             (refusal.code() == RefusalCode.CALL_DECLINED ? refusal.text() : refusal.code()), refusal.callId());

@@ -386,7 +386,7 @@ final class ServiceCall
             reply = refusal;
             return State.CONFIRM;
         }
-        reply = policy.onRefused(refusal);
+        reply = policy.onRefused(refusal, run);
         if (run != null && (reply != refusal || reply.isMisfit() || code == RefusalCode.METHOD_UNKNOWN))
         {
             parts.faults.report(this, reply, run.nodeId());

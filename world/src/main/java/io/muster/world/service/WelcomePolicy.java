@@ -53,7 +53,7 @@ record WelcomePolicy(ServiceParts parts, Request request) implements CallPolicy
 
     /** Each login and each call tries the hook again. As work it also reaches a player who does neither. */
     @Override
-    public Reply onRefused(final Reply refusal)
+    public Reply onRefused(final Reply refusal, final Run runOrNull)
     {
         if (request.work() == null && refusal.mayPass())
         {

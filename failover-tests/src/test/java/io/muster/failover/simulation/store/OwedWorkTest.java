@@ -162,6 +162,18 @@ class OwedWorkTest
         }
     }
 
+    @Service("shop")
+    static final class Forge
+    {
+        @On(Hook.TIMER)
+        void temper(final Call call, final Prize prize)
+        {
+            call.require(prize.number != 1, "DULL");
+            call.spend("hits", 1);
+            call.grant("prizes", 1);
+        }
+    }
+
     @Service
     static final class BadHooks
     {
@@ -201,6 +213,22 @@ class OwedWorkTest
         assertEquals(List.of(), failed("code"));
         assertEquals(List.of(false, true), List.of(order.get().isRepeat(), order.get().isRepeat()));
         assertEquals(5, served.balance(BOB, "gems"));
+    }
+
+    @Test
+    void shouldKeepTimersAndSendsThatABalanceRefusesButNotThoseThatTheMethodDeclines()
+    {
+        served.release(Courier.class, Forge.class);
+        served.call("courier.plant", 0);
+        served.call("courier.prizes", ada, 3);
+        served.world.run(1_500);
+        assertEquals(Collections.nCopies(3, "the method is refused with BALANCE_TOO_LOW"), failed("detail"));
+
+        served.call("courier.hits", ada, 4);
+        served.world.run(10_000);
+
+        assertEquals(List.of(3L, 1L), List.of(served.balance(ada, "prizes"), served.balance(ada, "hits")));
+        assertEquals(List.of(), failed("detail"));
     }
 
     @Test
