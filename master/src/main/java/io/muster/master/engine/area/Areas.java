@@ -18,6 +18,7 @@ import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.InstanceRequest;
 import io.muster.master.engine.event.PlayerMessages;
@@ -248,6 +249,12 @@ public final class Areas implements SeatFeature
         else
         {
             transfers.send(user, 0, command.toArea(), command.toInstanceId(), refusal);
+        }
+
+        // Only the player can remove this cause, and its game may pass on nothing.
+        if (refusal == RefusalCode.CLIENT_OUTDATED && level.has(Capability.ONE_BEHAVIOUR))
+        {
+            journeys.events().transferFailed(user, refusal, users.id(user), CauseText.NONE);
         }
     }
 

@@ -29,7 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the events of a node that concern travel, as short lines. */
-final class TravelEvents
+public final class TravelEvents
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<String> lines = new ArrayList<>();
@@ -39,7 +39,7 @@ final class TravelEvents
     /** Of the latest HandOverGroup or HandOver. */
     long transferId;
 
-    TravelEvents(final TestNode node)
+    public TravelEvents(final TestNode node)
     {
         this.node = node;
     }
@@ -61,7 +61,7 @@ final class TravelEvents
     }
 
     /** Returns the lines since the last call. */
-    List<String> take()
+    public List<String> take()
     {
         collect();
         final List<String> taken = List.copyOf(lines);

@@ -17,6 +17,7 @@ import io.muster.codecs.PlaceMatchEncoder;
 import io.muster.codecs.PutQueueEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportFitEncoder;
+import io.muster.codecs.RequestTransferEncoder;
 import io.muster.codecs.SamplesListedDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.TicketChangedDecoder;
@@ -25,6 +26,7 @@ import io.muster.codecs.VersionLoadedEncoder;
 import io.muster.master.engine.BatchBuilder;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
+import io.muster.master.engine.area.TravelEvents;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
 import io.muster.master.engine.findrecords.QueryResult;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -122,6 +124,23 @@ class VersionsTest
         assertEquals(List.of("current", "withdrawn"), column("versions", "state"));
         assertEquals(List.of("1", "2"), column("versions", "crashes"));
         assertEquals("a", create(5));
+    }
+
+    @Test
+    void shouldTellAClientThatIsTooOldForTheTransferThatItsGameAsksFor()
+    {
+        log.raiseFeatureLevel(Capability.ONE_BEHAVIOUR.level());
+        announce(1, 1);
+        session.send((it) -> it.create(1, ++requestSeqs[1], "arena", 0));
+        game.send((it) -> it.started(1).accepted(1, 1));
+        deploy("b", 2, 100, area("town"));
+        final TravelEvents toPlayers = new TravelEvents(session);
+        assertEquals(List.of("1 seated in 1"), toPlayers.take());
+
+        game.send((it) -> it.add((into, at) -> new RequestTransferEncoder().wrapAndApplyHeader(into, at, header)
+            .instanceId(1).userId(1).eventSeq(-1).toArea(Keyword.of("town")).encodedLength()));
+
+        assertEquals(List.of("1 failed CLIENT_OUTDATED cause 1"), toPlayers.take());
     }
 
     @Test
