@@ -21,6 +21,9 @@ public enum OldInstanceRule
     /** In an old jar, {@code end} waits for no single transfer: the game expects no call before {@code terminate}. */
     END_BEFORE_TRANSFER(8),
 
+    /** A game that has ended drops a player for whom an area has no room at the first request. */
+    NO_WAIT_FOR_AREAS(8),
+
     /** The actions of a join take effect at once, and a lock refuses the founders of a room too. */
     PARTIAL_STARTS(8),
 

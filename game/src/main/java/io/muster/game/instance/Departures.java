@@ -2,6 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.codecs.HandOverDecoder;
 import io.muster.codecs.HandOverGroupDecoder;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.game.Destination;
@@ -90,10 +91,50 @@ final class Departures
         isRefusingEarly = false;
     }
 
+    /** Repeats the open requests of a game that has ended, at intervals. */
+    void repeatAfterEnd(final long previousTick)
+    {
+        final GameRunner runner = instance.runner;
+        if (waitsForAreas() &&
+            requests.isRepeatDue(previousTick, runner.stage().tick(), runner.setup().type().ticksPerSecond()))
+        {
+            requests.repeat(instance.host.master());
+        }
+    }
+
+    private boolean waitsForAreas()
+    {
+        return instance.runner.isEnding() && !OldInstanceRule.NO_WAIT_FOR_AREAS.holdsFor(instance.runner.stage());
+    }
+
+    /**
+     * True if a refusal leaves its request open. An area has no room while its node restarts, and the players of a game
+     * that has ended have no seats to stay in.
+     */
+    private boolean mayPass(final RefusalCode code, final long toArea)
+    {
+        return toArea != Keyword.NONE && waitsForAreas() && (code == RefusalCode.GAME_NODES_FULL ||
+            code == RefusalCode.GAME_TYPE_UNKNOWN || code == RefusalCode.AREA_FULL);
+    }
+
+    /** A mistyped name is the author's fault, and a game need not handle refusals. */
+    private void warnIfUnknown(final RefusalCode code, final String name)
+    {
+        if (code == RefusalCode.AREA_UNKNOWN || code == RefusalCode.GAME_TYPE_UNKNOWN)
+        {
+            instance.actions.log().add(true, "a transfer to " + name + " is refused with " + code);
+        }
+    }
+
     /** Handles the reply for one player. The game gets the queued inputs before it lets a player go. */
     void on(final HandOverDecoder event, final long nowNs)
     {
+        if (mayPass(event.code(), event.toArea()))
+        {
+            return;
+        }
         final Destination destination = MessageConverter.destination(event.toArea(), event.toInstanceId());
+        warnIfUnknown(event.code(), destination.area());
         final Seat seat = instance.seats.of(event.userId());
         final long requestId = seat == null ? 0 : requests.oldestOf(seat.number);
         if (event.code() == RefusalCode.NONE && seat != null && seat.isPlaying() && seat.inputsQueued() > 0)
@@ -123,7 +164,12 @@ final class Departures
     /** Handles the reply for a group, which leaves whole or not at all. */
     void on(final HandOverGroupDecoder event, final long nowNs)
     {
+        if (mayPass(event.code(), event.toArea()))
+        {
+            return;
+        }
         final Destination destination = MessageConverter.destination(event.toArea(), event.toInstanceId());
+        warnIfUnknown(event.code(), event.toArea() == Keyword.NONE ? event.toGame() : destination.area());
         final List<Long> userIds = new ArrayList<>();
         event.users().forEach((user) -> userIds.add(user.userId()));
         final boolean isFirst = requests.isFirstReply(event.requestId());

@@ -644,12 +644,14 @@ public final class Instance implements InstanceAccounts.JoinListener
         }
         if (state == State.RUNNING && !isPaused)
         {
+            final long previousTick = runner.stage().tick();
             runner.advance(newTick);
             game.advance(newTick);
             runner.deliverOutcomes();
             inputs.applyTo(runner);
             runner.runTick();
             departures.refuseEarly(nowNs);
+            departures.repeatAfterEnd(previousTick);
             reports.sendChanges(newTick);
             // Only dev has these checks. A live game must not end for a long text.
             if (host.restoreChecks() != null && (newTick - 1) % type.ticksPerSecond() == 0 && runner.isRunning())

@@ -24,6 +24,8 @@ final class OpenRequests
 {
     /** A game that has ended waits so long for the replies. Then its players lose their seats as at any other end. */
     private static final int END_WAIT_SECONDS_MAX = 30;
+    /** Without a master the wait begins again each second. So this longer interval piles up no repeats. */
+    private static final int REPEAT_SECONDS = 2;
     private static final long NOT_ENDED = -1;
     private static final Request NO_REQUEST = new Request(Game.NO_SEAT, 0, new UnsafeBuffer(new byte[0]));
 
@@ -100,6 +102,13 @@ final class OpenRequests
             OldInstanceRule.END_BEFORE_TRANSFER.holdsFor(stage) && JarMark.isOld(type.getClass().getClassLoader());
         return !byId.isEmpty() && stage.tick() - endTick < (long)END_WAIT_SECONDS_MAX * type.ticksPerSecond() &&
             (!waitsOnlyForGroups || oldestOf(Game.NO_SEAT) != 0);
+    }
+
+    /** True if a further {@link #REPEAT_SECONDS} since the end of the game have passed between two ticks. */
+    boolean isRepeatDue(final long previousTick, final long tick, final int ticksPerSecond)
+    {
+        final int interval = REPEAT_SECONDS * ticksPerSecond;
+        return endTick != NOT_ENDED && (tick - endTick) / interval > (previousTick - endTick) / interval;
     }
 
     void repeat(final MasterPublisher master)

@@ -1,22 +1,26 @@
 package io.muster.game.worker;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceEncoder;
 import io.muster.game.journal.JournalReplay;
+import io.muster.game.log.LogWriter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -316,9 +320,62 @@ class GroupTravelTest
         start("ada");
         worker.input("home end");
 
-        worker.reply(RefusalCode.AREA_FULL);
+        worker.reply(RefusalCode.CLIENT_OUTDATED);
 
         assertEquals(List.of("terminate"), game.take());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = { "GAME_NODES_FULL", "GAME_TYPE_UNKNOWN", "AREA_FULL" })
+    void shouldAskAgainForThePlayersOfAnEndedGameUntilTheAreaHasRoom(final RefusalCode code)
+    {
+        start("ada");
+        worker.input("home end");
+        for (int attempt = 0; attempt < 3; attempt++)
+        {
+            assertEquals(List.of("send 1"), worker.commands());
+            worker.reply(code);
+            worker.node.advance(2_000);
+        }
+
+        worker.reply(NONE);
+
+        assertEquals(List.of("handOver 0", "leave 0", "terminate"), game.take());
+        assertTrue(worker.commands().contains(ADA_HANDED));
+    }
+
+    @Test
+    void shouldAskAgainForTheGroupOfAnEndedGameUntilTheAreaHasRoom()
+    {
+        start("ada");
+        worker.input("party end");
+        worker.commands();
+        worker.groupArea = Keyword.of("forest");
+        worker.replyForGroup(1, RefusalCode.GAME_NODES_FULL, 1);
+        worker.node.advance(2_000);
+        assertEquals(List.of("request 1: party 1 to forest"), worker.commands());
+
+        worker.replyForGroup(1, NONE, 1);
+
+        assertEquals(List.of("handOver 0", "leave 0", "terminate"), game.take());
+    }
+
+    @Test
+    void shouldLogATransferToAnUnknownAreaOrGame()
+    {
+        start("ada", "bob");
+        worker.input("home group");
+        final List<String> lines = new CopyOnWriteArrayList<>();
+
+        try (LogWriter writer = LogWriter.ofProcess(lines::add, lines::add))
+        {
+            writer.start();
+            worker.reply(RefusalCode.AREA_UNKNOWN);
+            worker.replyForGroup(2, RefusalCode.GAME_TYPE_UNKNOWN, 1, 2);
+        }
+
+        assertEquals(List.of("town is refused with AREA_UNKNOWN", "cave is refused with GAME_TYPE_UNKNOWN"),
+            lines.stream().map((it) -> it.replaceFirst(".* a transfer to ", "")).toList());
     }
 
     @Test
@@ -340,6 +397,7 @@ class GroupTravelTest
         worker.input("home end");
         worker.node.counted.masterLate.set(1);
         worker.node.advance(50_000);
+        assertEquals(List.of("send 1"), worker.commands());
         worker.node.counted.masterLate.set(0);
 
         worker.node.stall(28_000);

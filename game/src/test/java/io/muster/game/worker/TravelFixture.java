@@ -28,6 +28,8 @@ final class TravelFixture
 {
     final PortalGame.Type type;
     final WorkerFixture node;
+    /** The area in the replies for groups. */
+    long groupArea;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private long inputSeq;
@@ -104,8 +106,8 @@ final class TravelFixture
     void replyForGroup(final long requestId, final RefusalCode code, final long... userIds)
     {
         final HandOverGroupEncoder event = new HandOverGroupEncoder()
-            .wrapAndApplyHeader(node.messages.buffer, 0, header).instanceId(1).transferId(9).toArea(0).toInstanceId(2)
-            .toGame("cave").requestId(requestId).causeUserId(0).code(code);
+            .wrapAndApplyHeader(node.messages.buffer, 0, header).instanceId(1).transferId(9).toArea(groupArea)
+            .toInstanceId(2).toGame("cave").requestId(requestId).causeUserId(0).code(code);
         final HandOverGroupEncoder.UsersEncoder users = event.usersCount(userIds.length);
         Arrays.stream(userIds).forEach((userId) -> users.next().userId(userId));
         node.event(event.limit());
