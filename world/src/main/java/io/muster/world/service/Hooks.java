@@ -82,7 +82,7 @@ public final class Hooks implements AccountHooks
         result.players().forEach((it) -> ranks.putIfAbsent(it.accountId(), it.rank()));
         return Futures.all(ranks.entrySet(), (it) ->
             enqueue(Trigger.MATCH_ENDED, it.getKey(), idOf(entry), end.deepCopy().put("rank", it.getValue()),
-            new Task.Hold(0, resultId, 0)));
+                new Task.Hold(0, resultId, 0)));
     }
 
     /** Masters that were restored use a number again, but at another time. */

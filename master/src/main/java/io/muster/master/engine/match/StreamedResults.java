@@ -88,7 +88,6 @@ final class StreamedResults
             addIfGone(ranks.namedUserId(i), instanceId);
         }
 
-
         // Players could win such a room from themselves, again and again.
         final int type = instances.type(instance);
         events.append(instance, 0, 0, rooms.isOfPlayer(instance) && command.invitesRooms() != BooleanType.TRUE &&
