@@ -7,7 +7,6 @@ import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,24 +69,26 @@ final class CompressedFile implements AutoCloseable
         {
             isCut = true;
         }
-        final Path copy = Files.createTempFile("muster-capture", SUFFIX);
+        // A capture has secrets, and only this user can enter such a directory.
+        final Path copy = Files.createTempDirectory("muster-capture").resolve(path.getFileName());
         try
         {
-            copyEntries(path, copy);
+            DurableFiles.write(copy, (out) -> copyEntries(path, out));
             return new ZipFile(copy.toFile(), ZipFile.OPEN_READ | ZipFile.OPEN_DELETE);
         }
         finally
         {
-            Files.deleteIfExists(copy);
+            copy.toFile().delete();
+            copy.getParent().toFile().delete();
         }
     }
 
-    private static void copyEntries(final Path cut, final Path copy) throws IOException
+    private static void copyEntries(final Path cut, final OutputStream to) throws IOException
     {
-        try (ZipInputStream in = new ZipInputStream(new BufferedInputStream(Files.newInputStream(cut)));
-            ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(copy))))
+        final ZipOutputStream out = new ZipOutputStream(to);
+        out.setLevel(Deflater.BEST_SPEED);
+        try (ZipInputStream in = new ZipInputStream(new BufferedInputStream(Files.newInputStream(cut))))
         {
-            out.setLevel(Deflater.BEST_SPEED);
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry())
             {
                 out.putNextEntry(new ZipEntry(entry.getName()));
@@ -98,6 +99,8 @@ final class CompressedFile implements AutoCloseable
         {
             // The copy has all that precedes the cut.
         }
+        out.finish();
+        out.flush();
     }
 
     private static boolean hasZstd()
