@@ -4,14 +4,13 @@ import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
+import io.muster.client.PlayerState;
 import io.muster.client.SessionNode;
 import io.muster.client.account.Credential;
 import io.muster.node.error.ErrorCode;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -22,28 +21,31 @@ public final class CallingPlayers implements AutoCloseable
     private static final long LOGIN_S_MAX = 120;
 
     private final List<Player> players = new ArrayList<>();
-    private final Set<Player> welcomed = new HashSet<>();
     private final Client client;
 
     /** Returns when all players are logged in. */
     public CallingPlayers(final List<String> endpoints, final int count)
+    {
+        this(endpoints, count, new PlayerListener() { });
+    }
+
+    public CallingPlayers(final List<String> endpoints, final int count, final PlayerListener listener)
     {
         final ClientSettings settings = new ClientSettings();
         settings.sessionNodes = endpoints.stream().map(SessionNode::of).toList();
         client = new Client(settings);
         for (int i = 0; i < count; i++)
         {
-            players.add(client.player(new PlayerListener()
-            {
-                @Override
-                public void onWelcome(final Player player, final boolean resumed)
-                {
-                    welcomed.add(player);
-                }
-            }));
+            players.add(client.player(listener));
             players.get(i).account().loginOrCreate(Credential.device(Credential.newDeviceSecret()), "");
         }
-        pollUntil(LOGIN_S_MAX, "all players are logged in", () -> welcomed.size() == count);
+        pollUntil(LOGIN_S_MAX, "all players are logged in",
+            () -> players.stream().allMatch((it) -> it.state() == PlayerState.ATTACHED));
+    }
+
+    public Player player(final int index)
+    {
+        return players.get(index);
     }
 
     public long accountId(final int index)

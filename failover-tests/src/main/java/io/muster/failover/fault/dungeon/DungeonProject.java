@@ -83,15 +83,39 @@ final class DungeonProject implements AutoCloseable
         }
     }
 
+    /** Adds the careless game that the {@link Cheaters} visit, before a {@link #build}. */
+    void addVault()
+    {
+        try
+        {
+            Files.writeString(project.resolve("src/main/java/games/crawl/Vault.java"), Cheaters.VAULT);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
     /** Sets the gold of a new account, before a {@link #build}. @return the price of a rune. */
     int welcomeWith(final int gold)
+    {
+        return setPrice("welcomeGold", gold).get("rune").asInt();
+    }
+
+    /** Makes a treasure map dearer, before a {@link #build}. */
+    void raisePrice()
+    {
+        setPrice("treasureMap", 400);
+    }
+
+    private ObjectNode setPrice(final String name, final int gold)
     {
         try
         {
             final Path file = project.resolve("config/prices.json");
-            final ObjectNode prices = ((ObjectNode)JSON.readTree(file.toFile())).put("welcomeGold", gold);
+            final ObjectNode prices = ((ObjectNode)JSON.readTree(file.toFile())).put(name, gold);
             Files.writeString(file, prices.toString());
-            return prices.get("rune").asInt();
+            return prices;
         }
         catch (final IOException ex)
         {

@@ -51,14 +51,17 @@ public final class DungeonRounds implements StoreFault
     @Override
     public List<String> expectedLogLines()
     {
-        return Stream.concat(gameKill.expectedLogLines().stream(), Stream.of(DungeonProject.LOG_LINES)).toList();
+        return Stream.concat(gameKill.expectedLogLines().stream(),
+            Stream.of(DungeonProject.LOG_LINES, Cheaters.LOG_LINES)).toList();
     }
 
     @Override
     public void prepare(final ClusterPlan plan)
     {
         project = new DungeonProject(BOTS);
+        project.addVault();
         first = project.build(1);
+        project.raisePrice();
         second = project.build(2);
         project.loadBots();
         plan.storing().matching();
@@ -81,14 +84,17 @@ public final class DungeonRounds implements StoreFault
     public String inject(final FaultyCluster cluster)
     {
         project.awaitRounds("before the faults");
-        final String takeovers = gameKill.inject(cluster);
-        cluster.awaitAllHealthy();
-        cluster.kill(cluster.awaitLeader());
-        cluster.awaitAllHealthy();
-        project.awaitRounds("after the kills");
-        DungeonProject.deploy(cluster, second);
-        project.awaitRounds("after the deployment");
-        return takeovers;
+        try (Cheaters cheaters = new Cheaters(cluster.processes().playerEndpoints()))
+        {
+            final String takeovers = gameKill.inject(cluster);
+            cluster.awaitAllHealthy();
+            cluster.kill(cluster.awaitLeader());
+            cluster.awaitAllHealthy();
+            project.awaitRounds("after the kills");
+            DungeonProject.deploy(cluster, second);
+            project.awaitRounds("after the deployment");
+            return takeovers + "; " + cheaters.check(cluster::addViolation);
+        }
     }
 
     @Override

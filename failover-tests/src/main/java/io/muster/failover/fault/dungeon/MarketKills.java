@@ -24,6 +24,7 @@ public final class MarketKills implements StoreFault
     private DungeonProject project;
     private TwoShards store;
     private Release release;
+    private Release dearer;
     private int runePrice;
 
     public MarketKills(final boolean isSqlite)
@@ -71,8 +72,8 @@ public final class MarketKills implements StoreFault
     @Override
     public List<String> expectedLogLines()
     {
-        return Stream.of(StoreFault.super.expectedLogLines(), LoseGameNode.killed().expectedLogLines())
-            .flatMap(List::stream).toList();
+        return Stream.of(StoreFault.super.expectedLogLines(), LoseGameNode.killed().expectedLogLines(),
+            List.of(Cheaters.LOG_LINES)).flatMap(List::stream).toList();
     }
 
     @Override
@@ -80,7 +81,10 @@ public final class MarketKills implements StoreFault
     {
         project = new DungeonProject(0);
         runePrice = project.welcomeWith(AuctionBots.START_GOLD);
+        project.addVault();
         release = project.build(1);
+        project.raisePrice();
+        dearer = project.build(2);
         SampleCopies.addTo(plan);
         store = new TwoShards(plan.matching(), isSqlite);
     }
@@ -95,7 +99,8 @@ public final class MarketKills implements StoreFault
     @Override
     public String inject(final FaultyCluster cluster)
     {
-        try (AuctionBots bots = new AuctionBots(cluster.processes().playerEndpoints(), runePrice))
+        final List<String> endpoints = cluster.processes().playerEndpoints();
+        try (AuctionBots bots = new AuctionBots(endpoints, runePrice); Cheaters cheaters = new Cheaters(endpoints))
         {
             final List<LocalNode> worlds = cluster.processes().nodes(ProcessKind.WORLD);
             final List<Runnable> faults = new ArrayList<>();
@@ -113,8 +118,9 @@ public final class MarketKills implements StoreFault
                 fault.run();
                 awaitReturn(cluster);
             }
+            DungeonProject.deploy(cluster, dearer);
             bots.awaitRound();
-            return bots.check(cluster::addViolation);
+            return bots.check(cluster::addViolation) + "; " + cheaters.check(cluster::addViolation);
         }
     }
 

@@ -35,7 +35,7 @@ final class ModelTransfers
     }
 
     /** The request of a player for an area or an instance. */
-    record Entry(long requestSeq, long area, int joinBytes)
+    record AreaWait(long requestSeq, long area, int joinBytes)
     {
     }
 
@@ -80,14 +80,14 @@ final class ModelTransfers
         {
             user.mailbox.refused(user.entry.requestSeq, RefusalCode.GAME_NODES_FULL, 0);
         }
-        user.entry = new Entry(user.requestSeq, request.area(), request.joinDataLength());
+        user.entry = new AreaWait(user.requestSeq, request.area(), request.joinDataLength());
         enter(user);
     }
 
     /** Follows an attempt of the engine. The entry stays if it waits for a game node. */
     private void enter(final ModelUser user)
     {
-        final Entry entry = user.entry;
+        final AreaWait entry = user.entry;
         final ForeignMessages.SeatOffer offer = model.foreign.offers().stream()
             .filter((it) -> it.userId() == user.id && user.instance == null).findFirst().orElse(null);
         if (offer != null)

@@ -47,7 +47,7 @@ public final class ModelUser
     /** The requests without a reply. */
     final Set<Long> unanswered = new HashSet<>();
     /** The last Travel, until it has a seat or a reply; or null. */
-    ModelTransfers.Entry entry;
+    ModelTransfers.AreaWait entry;
     final ModelMailbox mailbox;
 
     ModelUser(final long id, final long clientId, final String name, final MasterModel model)
