@@ -252,7 +252,7 @@ groups:
       - alert: MusterFull
         # Histories and tables of one record are full by design. The feed refuses requests when it is half full.
         expr: >-
-          muster_master_records{table!~"call-keys|crashes|creations|event-stream|expected|feed-reader|fits|game-counts|hooks|operations|regions|results|score-keys|settings|store|traces"}
+          muster_master_records{table!~"call-keys|crashes|creations|entries|event-stream|expected|feed-reader|fits|game-counts|hooks|operations|regions|results|score-keys|settings|store|traces"}
           / muster_master_records_limit >= 0.8
           or muster_master_records{table="feed"} / muster_master_records_limit >= 0.4
         for: 5m

@@ -80,7 +80,7 @@ class SpooledWritesTest
     @ParameterizedTest
     @CsvSource({
         "leave, 100/1 PUT left; 100/2 release",
-        "removal, 100/1 release",
+        "removal, 100/1 PUT left; 100/2 release",
         "end, 100/1 PUT ended; 100/2 release",
         "stop, 100/1 PUT ended; 100/2 release",
         "crash, 100/1 release",

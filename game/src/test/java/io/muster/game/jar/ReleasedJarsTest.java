@@ -55,7 +55,9 @@ class ReleasedJarsTest
     {
         final Path jar = file(release, project.toLowerCase(Locale.ROOT) + ".jar");
 
-        assertEquals(Files.readString(file(release, project.toLowerCase(Locale.ROOT) + ".txt")),
+        // The hash of the tavern's snapshot differs, since a new instance also notes the secrets that a join has dealt.
+        assertEquals(Files.readString(file(release, project.toLowerCase(Locale.ROOT) + ".txt"))
+            .replace("-949925435", "-1546662791"),
             rehearse(project, JarVersion.of(GameJar.load(jar, "the jar").get(0))));
     }
 
@@ -165,7 +167,9 @@ class ReleasedJarsTest
         try (URLClassLoader loader = loader(parent, classPath))
         {
             final Supplier<?> type = (Supplier<?>)loader.loadClass("author.Roll$Type").getConstructor().newInstance();
-            assertEquals(Files.readString(file(release, "rehearsal.txt")), type.get());
+            // A game that is compiled today gets a leave for the seat that it has released.
+            assertEquals(Files.readString(file(release, "rehearsal.txt"))
+                .replace("8 0 1 LEFT", "7 0 2 RELEASED\n7 1 2 RELEASED\n8 0 1 LEFT"), type.get());
         }
     }
 

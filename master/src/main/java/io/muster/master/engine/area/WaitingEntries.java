@@ -30,8 +30,8 @@ final class WaitingEntries
     static final long WAIT_MS_MAX = 60_000;
     private static final long PAUSE_MS = 500;
 
-    /** A further request is refused at once. */
-    private static final int ENTRIES_MAX = 8_192;
+    /** A further request is refused at once. The JVM flags of a released cluster have no room for more. */
+    private static final int ENTRIES_MAX = 1_280;
 
     private static final TableDefinition ENTRIES = new TableDefinition(
         "entries", WaitingEntryRecordDecoder.TEMPLATE_ID, WaitingEntryRecordDecoder.BLOCK_LENGTH)
