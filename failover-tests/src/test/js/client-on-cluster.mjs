@@ -48,10 +48,10 @@ async function login(who, address)
 async function inRoom(count, options)
 {
     const [first, ...others] = await Promise.all(Array.from({ length: count }, () => login()));
-    const { instanceId } = await first.player.rooms.create(GAME, options);
+    const { instanceId, code } = await first.player.rooms.create(GAME, options);
     for (const other of others)
     {
-        await other.player.rooms.join(instanceId);
+        await (code ? other.player.rooms.joinByCode(code) : other.player.rooms.join(instanceId));
     }
     await Promise.all([first, ...others].map(observed => observed.next('Attached')));
     return [first, ...others];

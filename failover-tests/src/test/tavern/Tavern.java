@@ -86,6 +86,16 @@ public final class Tavern extends TypedGame<Tavern.Hall>
         return !player.joinData().getStringWithoutLengthUtf8(0, player.joinData().capacity()).equals("drunk");
     }
 
+    /** The scenarios reach a room by its code, its id and the list. */
+    @Override
+    protected void start()
+    {
+        if (!stage.room().code().isEmpty())
+        {
+            stage.room().unlist(false);
+        }
+    }
+
     @Override
     public void join(final int seat, final Player player)
     {

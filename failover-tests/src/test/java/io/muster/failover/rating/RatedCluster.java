@@ -1,6 +1,7 @@
 package io.muster.failover.rating;
 
 import io.aeron.logbuffer.FragmentHandler;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.ReadOwnerDecoder;
@@ -107,7 +108,8 @@ final class RatedCluster implements WorldBackend
             final ResultsEncoder.RowsEncoder group = event.rowsCount(page.size());
             page.forEach((row) -> group.next().queue(row.queue).resultId(row.resultId)
                 .accountId(Math.max(0, row.player)).ratingKey(Math.max(0, -row.player)).rank((short)row.rank)
-                .players((short)row.players).playersLeft((short)(row.players - row.rank)));
+                .players((short)row.players).playersLeft((short)(row.players - row.rank))
+                .hasLeftTeam(BooleanType.FALSE));
             return event.limit();
         });
     }

@@ -45,7 +45,9 @@ class SeatsTest
     void shouldGiveARestartedClientItsSeatNumbersEventsAndStates()
     {
         final Puppeteer ada = users.create("ada", RoomAccess.PRIVATE, "");
-        final Puppeteer bob = users.join("bob", ada);
+        final Puppeteer bob = users.login("bob");
+        bob.player.rooms().joinByCode(ada.player.roomCode());
+        users.expect(bob, "granted");
         ada.order("state 1 board; own-state 2 hand; echo old");
         users.expect(ada, "old");
         users.await(() -> ada.states.size() == 2);
