@@ -15,12 +15,16 @@ import java.util.stream.Stream;
  * <p>
  * A secret is known by a hash of its field and its value, since its object may move in a list. A write of an equal
  * value cannot be seen. But a {@code join} that has set a value for the last player, and adds no object now, has set
- * that value again.
+ * that value again. That does not hold if only the last player's {@code join} has put an entity with secrets, since
+ * such a game deals once for each seat.
  */
 final class LeftSecrets
 {
     /** The bit of a hash that marks the secret of a team. */
     static final int OF_TEAM = 1;
+
+    /** The bit of a hash that marks a secret. A hash without it stands for an entity that has secrets. */
+    static final int SECRET = 2;
 
     private final IntArrayList found = new IntArrayList();
     private final SeatSecrets[] seats;
@@ -76,18 +80,23 @@ final class LeftSecrets
         final SeatSecrets of = seats[seat];
         final List<Integer> fresh = new ArrayList<>(owned);
         beforeJoin.forEach(fresh::remove);
-        if (owned.size() <= beforeJoin.size())
+        if (owned.size() <= beforeJoin.size() && (hasEntity(fresh) || !hasEntity(of.dealt)))
         {
             owned.stream().filter(of.dealt::contains).forEach(fresh::add);
         }
         beforeJoin = List.of();
 
         final List<Integer> hidden = (idOf(player) == of.player ? of.withheld : of.left).stream()
-            .filter((it) -> owned.contains(it) && !fresh.contains(it))
+            .filter((it) -> (it & SECRET) != 0 && owned.contains(it) && !fresh.contains(it))
             .filter((it) -> (it & OF_TEAM) == 0 || team == 0 || team != of.team).toList();
         of.lists().forEach(List::clear);
         of.withheld.addAll(hidden);
         of.dealt.addAll(fresh.stream().distinct().toList());
+    }
+
+    private static boolean hasEntity(final List<Integer> hashes)
+    {
+        return hashes.stream().anyMatch((it) -> (it & SECRET) == 0);
     }
 
     /** Shows a seat all that it owns. */

@@ -1,5 +1,6 @@
 package io.muster.game.typed;
 
+import io.muster.game.typed.wire.Mirror.Life;
 import io.muster.game.typed.wire.Shape;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.IntArrayList;
@@ -98,7 +99,7 @@ final class Sightlines
         return bySeat != null && bySeat.hasSecrets();
     }
 
-    /** Fills a list with the hashes of the secrets that a seat owns, but for empty ones. Returns the list. */
+    /** Fills and returns a list with the hashes of a seat's secrets, but for empty ones, and of their entities. */
     IntArrayList secretsOf(final int owner, final int[] all, final IntArrayList hashes)
     {
         hashes.clear();
@@ -123,8 +124,14 @@ final class Sightlines
         {
             for (int i = 0; i < (shape.element() == null ? 1 : shape.max()); i++)
             {
-                addSecrets(
-                    inner, shape.element() == null ? at + inner.offset : shape.slotOf(at, i), owner, wanted, all, to);
+                final int from = shape.element() == null ? at + inner.offset : shape.slotOf(at, i);
+                final int known = to.size();
+                addSecrets(inner, from, owner, wanted, all, to);
+                if (to.size() > known && shape.is(Shape.ENTITIES))
+                {
+                    final int birth = all[from + shape.element().slots()] >>> Life.JUMP_BITS;
+                    to.addInt(Hashing.hash(Hashing.hash(rule.offset + 1) ^ birth) << 2);
+                }
             }
         }
     }
@@ -139,7 +146,8 @@ final class Sightlines
             hash = Hashing.hash(hash + 1) ^ all[slot];
             bits |= all[slot];
         }
-        return bits == 0 ? 0 : Hashing.hash(hash) << 2 | 2 | (secret.role.equals("team") ? LeftSecrets.OF_TEAM : 0);
+        final int audience = secret.role.equals("team") ? LeftSecrets.OF_TEAM : 0;
+        return bits == 0 ? 0 : Hashing.hash(hash) << 2 | LeftSecrets.SECRET | audience;
     }
 
     /** Passes each part that nobody sees. */

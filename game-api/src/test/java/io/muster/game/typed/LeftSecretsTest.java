@@ -59,6 +59,23 @@ class LeftSecretsTest
         assertEquals("null null 30", secretsOfTheSeat());
     }
 
+    @ParameterizedTest
+    @CsvSource({ "bob, '{seat=0}'", "dealer, '{seat=0, role=5}'", "ann, '{seat=0, role=5}'" })
+    void shouldHideWhatTheLastJoinHasDealtUnlessThisJoinReplacesTheEntity(final String name, final String seen)
+    {
+        final TypedRehearsal<Parlour.Round> parlour = new TypedRehearsal<>(new ParlourType(), 1);
+        parlour.rehearsal().checkRestores();
+        parlour.rehearsal().join(0, "ann", 1);
+        parlour.tick();
+        parlour.rehearsal().leave(0);
+        parlour.tick();
+
+        parlour.rehearsal().join(0, name, name.equals("ann") ? 1 : 2);
+        parlour.tick();
+
+        assertEquals("{suspects={0=" + seen + "}}", parlour.seenBy(0).toString());
+    }
+
     private String secretsOfTheSeat()
     {
         final Map<?, ?> hand = (Map<?, ?>)game.seenBy(0).get("hand");
