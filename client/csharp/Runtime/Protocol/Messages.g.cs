@@ -5840,7 +5840,7 @@ namespace Muster.Protocol
             RefusalCode.InstanceLocked => "The game accepts no more players",
             RefusalCode.CodeUnknown => "No room or party has this code",
             RefusalCode.CodesTooMany => "Too many codes were wrong; wait before the next one",
-            RefusalCode.CreateForbidden => "Only queues and areas create instances of this game",
+            RefusalCode.CreateForbidden => "Players may not create this game, or not with parameters or attributes",
             RefusalCode.GameBlocked => "The game is in a step that has not ended",
             RefusalCode.PlayerStopsGames => "Inputs of the player have stopped several games; retry in ten minutes",
             RefusalCode.SpectatorsFull => "The game accepts no more spectators",

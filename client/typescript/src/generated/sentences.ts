@@ -159,7 +159,7 @@ export const SENTENCES: Partial<Record<Code, string>> = {
     INSTANCE_LOCKED: "The game accepts no more players",
     CODE_UNKNOWN: "No room or party has this code",
     CODES_TOO_MANY: "Too many codes were wrong; wait before the next one",
-    CREATE_FORBIDDEN: "Only queues and areas create instances of this game",
+    CREATE_FORBIDDEN: "Players may not create this game, or not with parameters or attributes",
     GAME_BLOCKED: "The game is in a step that has not ended",
     PLAYER_STOPS_GAMES: "Inputs of the player have stopped several games; retry in ten minutes",
     SPECTATORS_FULL: "The game accepts no more spectators",

@@ -843,7 +843,7 @@
             <validValue name="INSTANCE_LOCKED" description="The game accepts no more players">203<?client class="final" marks="lost-race"?></validValue>
             <validValue name="CODE_UNKNOWN" description="No room or party has this code">204<?client class="final"?></validValue>
             <validValue name="CODES_TOO_MANY" description="Too many codes were wrong; wait before the next one">205<?client class="final"?></validValue>
-            <validValue name="CREATE_FORBIDDEN" sinceVersion="6" description="Only queues and areas create instances of this game">420<?client class="final"?></validValue>
+            <validValue name="CREATE_FORBIDDEN" sinceVersion="6" description="Players may not create this game, or not with parameters or attributes">420<?client class="final"?></validValue>
             <validValue name="GAME_BLOCKED" sinceVersion="6" description="The game is in a step that has not ended">490<?client class="final"?></validValue>
             <validValue name="PLAYER_STOPS_GAMES" sinceVersion="6" description="Inputs of the player have stopped several games; retry in ten minutes">491<?client class="final"?></validValue>
             <validValue name="SPECTATORS_FULL" description="The game accepts no more spectators">206<?client class="final"?></validValue>

@@ -114,8 +114,9 @@ final class InstanceStarter
         if (isChosen || Creators.isCreatedByCode(type, instances.wheels().library))
         {
             LogWriter.addOfInstance(type.name(), event.instanceId(), 0, true, "a player gets CREATE_FORBIDDEN: " +
-                (isChosen ? "a queue or an area chooses the parameters" : "the project's code may create instances") +
-                " of this game; if players may do that too, declare playersMayCreate = true");
+                (isChosen ? "a queue or an area chooses the parameters and attributes of this game" :
+                    "the project creates this game by Destination.create, or computes a name for that call") +
+                "; to let players create such a room, declare playersMayCreate = true");
             return false;
         }
         return true;
