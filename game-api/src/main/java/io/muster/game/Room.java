@@ -15,6 +15,7 @@ public interface Room
     /**
      * Locks or unlocks the room. A locked room refuses players with INSTANCE_LOCKED, without a call of
      * {@link Game#joinAttempt}, and gets no backfill. Spectators may still enter, and seated players may reconnect.
+     * A lock never refuses the founders: the creator with its party, or the players of a new match.
      */
     void lock(boolean isLocked);
 
@@ -24,7 +25,7 @@ public interface Room
     /** Hides the room from the lists of players and from join-or-create, or shows it again. */
     void unlist(boolean isUnlisted);
 
-    /** True if no list of players shows the room. At first this is the choice of the player who created it. */
+    /** True if no list of players shows the room. A room begins so if its creator asks for that, or for a code. */
     boolean isUnlisted();
 
     /**

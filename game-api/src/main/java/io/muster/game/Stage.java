@@ -280,11 +280,12 @@ public interface Stage
     }
 
     /**
-     * Reports the result of a match, from which ratings are computed. The first call counts, and ends the backfill. In
-     * an instance that a player has created, the result goes only to the event stream.
+     * Reports the result of a match, from which ratings are computed. The first call counts, and ends the backfill.
+     * Only the match of a queue is rated. MATCH_ENDED runs for other instances too, except as
+     * {@link GameType#playersMayCreate} says.
      *
      * @param ranks by seat: 1 is best, equal ranks are a draw, and 0 leaves a seat unrated. A team has the best rank of
-     *     its players. A player that has left is rated by the rank of its seat.
+     *     its players. A player that has left has the rank of its seat, but gains nothing from the win of its team.
      * @throws IllegalArgumentException if there are more ranks than seats, or one is not 0 to 200.
      */
     void result(int... ranks);
