@@ -57,8 +57,8 @@ final class Cheaters implements AutoCloseable
             @On(Hook.TIMER) void returned(Call call, Returned returned) { call.grant("returns", 1); }
         }
         """;
-    /** The lines that the failure of that game logs. */
-    static final String LOG_LINES = ".*the vault is shut.*";
+    /** The lines that the refusal and the failure of that game log. */
+    static final String LOG_LINES = "\\[vault .*CREATE_FORBIDDEN.*|.*the vault is shut|\\s+at .*";
 
     private static final long WAIT_S = 180;
     private static final long ROUND_NS_MIN = TimeUnit.SECONDS.toNanos(2);
