@@ -9,9 +9,16 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.PseudoInstruction;
 import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.ConvertInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.OperatorInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +39,7 @@ public final class CreatedGames
 
     private final List<Creator> creators = new ArrayList<>();
 
-    /** A method with its number of creations, and all its constants that are texts. */
+    /** A method with its number of creations, and its constant texts that may be the names of their games. */
     private record Creator(long creations, List<String> texts)
     {
     }
@@ -61,11 +68,58 @@ public final class CreatedGames
             final long creations = code.stream().filter(CreatedGames::creates).count();
             if (creations > 0)
             {
-                creators.add(new Creator(creations, code.stream()
-                    .map((it) -> it instanceof ConstantInstruction constant ? constant.constantValue() : null)
-                    .filter(String.class::isInstance).map(String.class::cast).toList()));
+                creators.add(new Creator(creations, namesIn(code)));
             }
         }
+    }
+
+    private static List<String> namesIn(final List<CodeElement> code)
+    {
+        final List<String> names = new ArrayList<>();
+        for (int i = 0; i < code.size(); i++)
+        {
+            if (code.get(i) instanceof ConstantInstruction constant &&
+                constant.constantValue() instanceof String text && mayBeName(code.subList(i + 1, code.size())))
+            {
+                names.add(text);
+            }
+        }
+        return names;
+    }
+
+    /**
+     * False if the code after a text passes it to a method that creates nothing. An area or an asset may be called as
+     * a game is, and must not pass for a name that the code computes.
+     */
+    private static boolean mayBeName(final List<CodeElement> following)
+    {
+        // The number of values above the text on the operand stack.
+        int above = 0;
+        for (final CodeElement element : following)
+        {
+            switch (element)
+            {
+                case InvokeInstruction call ->
+                {
+                    above -= call.typeSymbol().parameterCount() + (call.opcode() == Opcode.INVOKESTATIC ? 0 : 1);
+                    if (above < 0)
+                    {
+                        return creates(call);
+                    }
+                    above += call.type().stringValue().endsWith(")V") ? 0 : 1;
+                }
+                case ConstantInstruction _, LoadInstruction _ -> above++;
+                case FieldInstruction field when field.opcode() == Opcode.GETSTATIC -> above++;
+                case OperatorInstruction it -> above -= it.opcode().name().matches(".NEG|ARRAYLENGTH") ? 0 : 1;
+                case FieldInstruction field when field.opcode() == Opcode.GETFIELD -> {}
+                case ConvertInstruction _, TypeCheckInstruction _, PseudoInstruction _ -> {}
+                default ->
+                {
+                    return true;
+                }
+            }
+        }
+        return true;
     }
 
     private static boolean creates(final CodeElement element)

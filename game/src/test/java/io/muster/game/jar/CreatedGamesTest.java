@@ -46,6 +46,11 @@ class CreatedGamesTest
         Destination.create("arena", none)                                                         | false
         Destination.create(name, none.with("mode", 1))                                            | true
         java.util.List.of(Destination.create("arena", none), Destination.create(name + 2, none))  | true
+        none == null ? Destination.area("arena") : Destination.create(name, none)                 | true
+        Destination.create(name, none.with("arena", 2L * ((String)(Object)name).length()))        | true
+        none == null ? Destination.area(TOY) : Destination.create("arena", none.with(TOY, 1))     | false
+        Destination.create("arena", GameParameters.NONE.with(name, -name.length() + 1))           | false
+        Destination.create(none == null ? TOY : "arena", none)                                    | true
         (java.util.function.BiFunction<String, GameParameters, Object>)Destination::create        | true
         """)
     void shouldFindTheGamesThatCodeMayCreate(final String code, final boolean isCreated) throws IOException
