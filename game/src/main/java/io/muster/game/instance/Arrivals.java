@@ -173,17 +173,25 @@ final class Arrivals
         settle(true);
     }
 
-    /** True while the game decides on players, or seats them. */
+    /** True if an action of the game may have to wait. */
     boolean isBusy()
+    {
+        return isInJoin() || !held.isEmpty();
+    }
+
+    private boolean isInJoin()
     {
         return isSeating || instance.runner.isDeciding();
     }
 
-    /** Takes an action of the game if it must wait for {@link #settle}. Returns true if so. */
+    /**
+     * Takes an action of the game if it must wait for {@link #settle}. Returns true if so. A player that an attempt
+     * has released leaves before the joins. The actions of that call wait only to keep the order, and are not dropped.
+     */
     boolean holds(final Runnable apply, final Runnable drop)
     {
         return isBusy() && !OldInstanceRule.PARTIAL_STARTS.holdsFor(instance.runner.stage()) &&
-            held.add(new HeldAction(apply, drop));
+            held.add(new HeldAction(apply, isInJoin() ? drop : apply));
     }
 
     /** Sends a command to the master, which would refuse what a game asks for an unseated player. */
@@ -196,7 +204,7 @@ final class Arrivals
         }
     }
 
-    /** Applies or drops the held actions. Those of a game that has failed are always dropped. */
+    /** Applies or drops the held actions. The joins of a game that has failed are never kept. */
     void settle(final boolean isKept)
     {
         isSeating = false;

@@ -214,6 +214,22 @@ class GroupTravelTest
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        eve      | send 2, request 2: party 2 to forest
+        unwanted | request 1: party 2 to forest
+        """)
+    void shouldKeepTheActionsOfALeaveBehindThoseOfTheAttemptBeforeIt(final String last, final String expected)
+    {
+        start("guide", "bob");
+
+        worker.offer(2, "pushy", 2, NONE);
+        worker.offer(3, last, 2, NONE);
+
+        assertEquals(expected,
+            String.join(", ", worker.commands().stream().filter((it) -> it.matches("(send|request) .*")).toList()));
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = { 1, 2 })
     void shouldLetOnlyItsFoundersIntoARoomThatLocksAtItsStart(final int founders)
     {

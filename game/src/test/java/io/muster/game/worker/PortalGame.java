@@ -85,6 +85,11 @@ final class PortalGame implements Game
         {
             stage.end();
         }
+        if (player.name().equals("pushy"))
+        {
+            stage.transfer(1, Destination.area("town"));
+            stage.releaseSeat(0);
+        }
         return !player.name().equals("unwanted") || stage.decline("Not you");
     }
 
@@ -140,6 +145,10 @@ final class PortalGame implements Game
         if (player.name().equals("host"))
         {
             stage.releaseSeat(1);
+        }
+        else if (player.name().equals("guide"))
+        {
+            stage.transferParty(1, Destination.area("forest"));
         }
         else if (player.name().equals("closer"))
         {
