@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.match;
 
+import io.muster.failover.simulation.node.SimulatedGameNode;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.Player;
@@ -22,7 +23,7 @@ final class RosterGame implements Game
     private Stage stage;
 
     /** Its type, with the faults that it has. */
-    static final class Type implements GameType
+    static final class Type implements GameType, SimulatedGameNode.WithoutSnapshots
     {
         /** The skills of all users that have submitted a ticket, by id. */
         final Map<Long, Integer> skills = new HashMap<>();

@@ -295,11 +295,16 @@ public final class SimulatedGameNode extends SimulatedNode
         return host.workers().stream().mapToLong(WorkerAgent::timerNs).min().orElseThrow();
     }
 
-    /** Makes later instances durable, except those of games whose writes no copy can repeat. */
+    /** Marks a game type that has no snapshots, and so would not start if it were durable. */
+    public interface WithoutSnapshots
+    {
+    }
+
+    /** Makes later instances durable, except those without snapshots and those whose writes no copy can repeat. */
     public void makeDurable()
     {
         types.stream().filter((type) -> !type.usesStore() || type.wantsStandby())
-            .forEach((type) -> durableTypes.add(type.name()));
+            .filter((type) -> !(type instanceof WithoutSnapshots)).forEach((type) -> durableTypes.add(type.name()));
     }
 
     /** Sets the source of the versions that the master may list. The name of each is also its checksum. */

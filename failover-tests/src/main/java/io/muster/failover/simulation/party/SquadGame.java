@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.party;
 
 import io.muster.codecs.GameTypes;
+import io.muster.failover.simulation.node.SimulatedGameNode;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.Player;
@@ -19,7 +20,7 @@ final class SquadGame implements Game
     private Stage stage;
 
     /** Its type, with the players that it declines. */
-    static final class Type implements GameType
+    static final class Type implements GameType, SimulatedGameNode.WithoutSnapshots
     {
         long bannedUserId;
         int decliningPercent;
