@@ -5,11 +5,13 @@ import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.FindPresencesEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.PartyAction;
 import io.muster.codecs.PartyChangedDecoder;
 import io.muster.codecs.PresencesFoundDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.player.Messages.AnswerPartyInvitation;
+import io.muster.codecs.player.Messages.ChangeParty;
 import io.muster.codecs.player.Messages.CreateParty;
 import io.muster.codecs.player.Messages.InviteToParty;
 import io.muster.codecs.player.PlayerRequest;
@@ -122,6 +124,34 @@ class GraceTimesTest
         session.send((it) -> it.resume(12, 2, 0));
 
         assertEquals("PROMOTED, 2 members", lastParty());
+    }
+
+    @Test
+    void shouldLetAPlayerLeadThatJoinsThePartyOfALapsedLeader()
+    {
+        start(Capability.PARTIES_OF_KEPT_SEATS.level(), 12);
+        playAndDetach(1, 60);
+        session.send((it) -> it.resume(1, 1, 1).enter(2, 902, "bob"));
+        request(1, 2, new CreateParty());
+        request(1, 3, new InviteToParty().userId(2));
+        session.send((it) -> it.detach(1, 1));
+        log.advance(20_000);
+
+        request(2, 1, new AnswerPartyInvitation().partyId(1).isAccepted(true));
+
+        assertEquals("PROMOTED, 2 members", lastParty());
+    }
+
+    @Test
+    void shouldNotLeaveThePartyToALapsedMember()
+    {
+        leadBobAndDetach();
+        log.advance(20_000);
+
+        request(2, 2, new ChangeParty().action(PartyAction.PROMOTE).userId(1));
+        request(2, 3, new ChangeParty().action(PartyAction.KICK).userId(1));
+
+        assertEquals("KICKED, 1 members", lastParty());
     }
 
     private void leadBobAndDetach()

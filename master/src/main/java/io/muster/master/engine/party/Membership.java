@@ -41,6 +41,7 @@ final class Membership
         if (refusal == RefusalCode.NONE)
         {
             add(user, party, PartyChange.JOINED);
+            replaceLapsedLeader(party);
         }
         return refusal;
     }

@@ -189,6 +189,7 @@ final class PartyRequests
 
         parties.setLeader(party, users.id(user));
         publisher.changed(party, PartyChange.PROMOTED, users.id(user));
+        membership.replaceLapsedLeader(party);
         return RefusalCode.NONE;
     }
 
