@@ -269,7 +269,7 @@ final class Journeys implements JourneyKeeper
         for (int record = first; record != NONE; record = next(record))
         {
             final int user = travellers.user(record);
-            final RefusalCode refusal = users.isAbsent(user) ? RefusalCode.USER_DETACHED :
+            final RefusalCode refusal = users.isAbsent(user) && !mayBeAbsent(record) ? RefusalCode.USER_DETACHED :
                 transfers.refusalOfInstance(users.instanceId(user));
             if (refusal != RefusalCode.NONE)
             {
@@ -284,6 +284,13 @@ final class Journeys implements JourneyKeeper
             fail(first, NONE, false, RefusalCode.TRANSFERS_FULL, CauseText.NONE);
         }
         return isFull;
+    }
+
+    /** A party takes along a disconnected member that has no game to leave. The member finds its seat at its return. */
+    private boolean mayBeAbsent(final int record)
+    {
+        return travellers.origin(record) == JourneyOrigin.PARTY && isInTarget(record) &&
+            directories.settings().level().has(Capability.WHOLE_STARTS);
     }
 
     /** Handles the reply of the game of a seated user, with or without a journey. */

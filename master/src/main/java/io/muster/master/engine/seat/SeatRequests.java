@@ -619,21 +619,16 @@ public final class SeatRequests
     }
 
     /** Only the members of a journey are all asked before the first joins, and may pay. */
-    private boolean mayArriveTogether(final int user)
+    private boolean mayArriveTogether()
     {
-        boolean mayArrive = companions.count() > 0 && level.has(Capability.WHOLE_STARTS) &&
+        return companions.count() > 0 && level.has(Capability.WHOLE_STARTS) &&
             seats.journeys().hasRoomFor(companions.seats());
-        for (int i = 0; i < companions.seats(); i++)
-        {
-            mayArrive &= !users.isAbsent(companions.member(user, i));
-        }
-        return mayArrive;
     }
 
     private void offer(final int user, final int instance, final DirectBuffer playerBytes)
     {
         users.replies().setSeatRequest(user, users.requestSeq(user));
-        if (needsJourney(user) || mayArriveTogether(user))
+        if (needsJourney(user) || mayArriveTogether())
         {
             final JourneyKeeper journeys = seats.journeys();
             journeys.begin(companions.partyId() == 0 ? JourneyOrigin.PLAYER : JourneyOrigin.PARTY, instance);

@@ -13,6 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,10 +60,15 @@ class FairRoomsTest
         assertEquals(unlisted, master.instanceOf(5));
     }
 
-    @Test
-    void shouldOfferTheRoomOfAPartyToAllItsMembersTogether()
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void shouldOfferTheRoomOfAPartyToAllItsMembersTogether(final boolean isOneAway)
     {
         master.party(1, 1, 2);
+        if (isOneAway)
+        {
+            master.send(master.session, (batch) -> batch.detach(2, 12));
+        }
         master.createRoom(1, true, "");
         master.start(1);
 
