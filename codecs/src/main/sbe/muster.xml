@@ -4691,7 +4691,7 @@
         <field name="ackedStateSeq" id="7" type="int64"/>
         <field name="lastStateSeq" id="8" type="int64"/>
         <field name="broadcastKeys" id="9" type="uint64" description="A bit for each key whose newest state was a broadcast"/>
-        <field name="lastInputSeq" id="10" type="int64" description="From FlushSeat. For a closed seat, from version 6: the last input that has arrived"/>
+        <field name="lastInputSeq" id="10" type="int64" description="From FlushSeat while the player leaves. Otherwise the last input that has arrived: for a closed seat from version 6, for an open one from version 8"/>
         <field name="flushEventSeq" id="11" type="int64"/>
         <field name="endSinceNs" id="12" type="int64"/>
         <field name="endWaitNs" id="13" type="int64"/>

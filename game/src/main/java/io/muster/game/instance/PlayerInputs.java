@@ -5,6 +5,7 @@ import io.muster.codecs.SeatInputDecoder;
 import io.muster.game.GameType;
 import io.muster.game.Player;
 import io.muster.game.guard.GameThread;
+import io.muster.game.old.OldInstanceRule;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.typed.TypedGameType;
 import io.muster.game.typed.wire.RunWriter;
@@ -139,6 +140,10 @@ final class PlayerInputs
                 {
                     failed = new FailedInput(runner.occupant(seat.number), seat.number, seat.appliedInputSeq);
                 }
+            }
+            else if (queued.isNumbered() && !OldInstanceRule.NO_WAIT_FOR_AREAS.holdsFor(runner.stage()))
+            {
+                seat.droppedInputs++;
             }
             seat.inputBytesQueued -= queued.isNumbered() ? queued.length() : 0;
             seat.isTickQueued = false;

@@ -52,7 +52,7 @@ public final class Replica
     {
         return instance.isRunning() && instance.departures.canSeed() &&
             IntStream.range(0, instance.seats.places()).mapToObj(instance.seats::at)
-            .noneMatch((seat) -> seat.isPlaying() && seat.inputsQueued() > 0);
+            .noneMatch((seat) -> seat.isPlaying() && seat.queuedInputSeq > seat.appliedInputSeq);
     }
 
     /** Returns the checksum of the game's jar. */

@@ -50,7 +50,9 @@ final class Seat
     long queuedInputSeq;
     /** The last input that was passed to the game. */
     long appliedInputSeq;
-    /** Total size of the inputs between the two. */
+    /** Number of the inputs between the two that a game has not got, because it has ended. */
+    long droppedInputs;
+    /** Total size of the other inputs between the two. */
     int inputBytesQueued;
     /** True if the acknowledgement of a typed state waits for the next tick. */
     boolean isTickQueued;
@@ -103,6 +105,7 @@ final class Seat
         attachment = 0;
         queuedInputSeq = 0;
         appliedInputSeq = 0;
+        droppedInputs = 0;
         inputBytesQueued = 0;
         isTickQueued = false;
         isReleased = false;
@@ -339,7 +342,7 @@ final class Seat
 
     int inputsQueued()
     {
-        return (int)(queuedInputSeq - appliedInputSeq);
+        return (int)(queuedInputSeq - appliedInputSeq - droppedInputs);
     }
 
     /** Returns the number of bytes that may still be sent in this flush. */

@@ -88,8 +88,9 @@ final class SeatClosing
             {
                 inputs.requestMissing(seat, nowNs);
             }
-            else if (seat.inputsQueued() == 0)
+            else if (seat.appliedInputSeq == seat.queuedInputSeq)
             {
+                // LEFT promises that the game has got all inputs. After a dropped one the seat ends with its game.
                 return seat;
             }
         }

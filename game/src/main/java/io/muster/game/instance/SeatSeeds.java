@@ -18,6 +18,8 @@ public final class SeatSeeds
 {
     /** A closed seat may have acknowledged inputs that the game no longer took. */
     private static final int DISCARDED_INPUTS_SINCE_VERSION = 6;
+    /** So may an open seat of a game that has ended. Earlier seeds have the number of the seat's last leaver there. */
+    private static final int DROPPED_INPUTS_SINCE_VERSION = 8;
 
     private SeatSeeds()
     {
@@ -51,10 +53,16 @@ public final class SeatSeeds
             .supportsStates(BooleanType.TRUE).supportsTickOutputs(BooleanType.TRUE)
             .leaveReason(end.leaveReason == null ? SeatReason.NULL_VAL : end.leaveReason)
             .endReason(end.reason == null ? SeatReason.NULL_VAL : end.reason)
-            .lastInputSeq(end.reason == null ? end.lastInputSeq : seat.queuedInputSeq)
+            .lastInputSeq(isLeaving(end) ? end.lastInputSeq : seat.queuedInputSeq)
             .flushNodeId(end.flushNodeId).flushEventSeq(end.flushEventSeq)
             .endSinceNs(end.sinceNs).endWaitNs(end.waitNs).transferId(end.transferId).endText(end.text)
             .putEndState(end.state, 0, end.state.capacity()).limit());
+    }
+
+    /** True while a seat waits for the last inputs of a player that leaves. */
+    private static boolean isLeaving(final SeatEnd end)
+    {
+        return end.leaveReason != null && end.reason == null;
     }
 
     private static PayloadVisitor payloadWriter(final StepBuffer out, final int place, final PayloadKind kind)
@@ -88,9 +96,11 @@ public final class SeatSeeds
         end.leaveReason = message.leaveReason() == SeatReason.NULL_VAL ? null : message.leaveReason();
         end.reason = message.endReason() == SeatReason.NULL_VAL ? null : message.endReason();
         end.lastInputSeq = message.lastInputSeq();
-        if (end.reason != null && message.actingVersion() >= DISCARDED_INPUTS_SINCE_VERSION)
+        if (!isLeaving(end) && message.actingVersion() >=
+            (end.reason == null ? DROPPED_INPUTS_SINCE_VERSION : DISCARDED_INPUTS_SINCE_VERSION))
         {
             seat.queuedInputSeq = Math.max(seat.appliedInputSeq, message.lastInputSeq());
+            seat.droppedInputs = seat.queuedInputSeq - seat.appliedInputSeq;
         }
         end.flushNodeId = message.flushNodeId();
         end.flushEventSeq = message.flushEventSeq();

@@ -1,6 +1,7 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.StandbySeatDecoder;
 import io.muster.game.output.BufferPool;
@@ -32,6 +33,16 @@ class SeatSeedsTest
     }
 
     @Test
+    void shouldAcknowledgeTheInputsThatAnEndedGameHasDropped()
+    {
+        seat.appliedInputSeq = 3;
+        seat.queuedInputSeq = 12;
+
+        assertEquals(12, copy().queuedInputSeq);
+        assertEquals(0, copy().inputsQueued());
+    }
+
+    @Test
     void shouldAwaitTheMissingInputsOfAPlayerThatLeaves()
     {
         seat.end.leaveReason = SeatReason.LEFT;
@@ -41,11 +52,25 @@ class SeatSeedsTest
         assertEquals(2, copy().end.lastInputSeq);
     }
 
+    @Test
+    void shouldNotSkipInputsForTheLastLeaverInTheSeedOfAnEarlierRelease()
+    {
+        seat.queuedInputSeq = 12;
+
+        assertEquals(0, copy(7).queuedInputSeq);
+    }
+
     private Seat copy()
+    {
+        return copy(StandbySeatDecoder.SCHEMA_VERSION);
+    }
+
+    private Seat copy(final int version)
     {
         final StepBuffer seed = new StepBuffer();
         final Seat copy = newSeat();
         SeatSeeds.write(seat, seed);
+        new MessageHeaderEncoder().wrap(seed.buffer(), StepBuffer.PREFIX_BYTES).version(version);
         SeatSeeds.read(copy, new StandbySeatDecoder()
             .wrapAndApplyHeader(seed.buffer(), StepBuffer.PREFIX_BYTES, new MessageHeaderDecoder()));
         return copy;

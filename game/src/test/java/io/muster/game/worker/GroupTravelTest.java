@@ -361,6 +361,18 @@ class GroupTravelTest
     }
 
     @Test
+    void shouldNotRefuseTheInputsThatAnEndedGameDropsAsTooMany()
+    {
+        start("ada");
+        worker.input("home end");
+        worker.reply(RefusalCode.GAME_NODES_FULL);
+
+        IntStream.rangeClosed(0, WorkerFixture.LIMITS.seatInputsMax()).forEach((i) -> worker.input("shout"));
+
+        assertEquals(List.of(), worker.node.packets().stream().filter((it) -> it.contains("refused")).toList());
+    }
+
+    @Test
     void shouldAskAgainForTheGroupOfAnEndedGameUntilTheAreaHasRoom()
     {
         start("ada");
