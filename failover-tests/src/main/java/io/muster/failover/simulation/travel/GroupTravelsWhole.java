@@ -71,6 +71,7 @@ final class GroupTravelsWhole implements Invariant, EventObserver
     private final List<UserGroup> offersDue = new ArrayList<>();
     private final List<UserGroup> grantsDue = new ArrayList<>();
     private TableScan members;
+    private TableScan users;
     private UserGroup offered;
 
     /** Users that go to an instance together. */
@@ -105,6 +106,7 @@ final class GroupTravelsWhole implements Invariant, EventObserver
     public void onStart(final MasterModel model)
     {
         members = new TableScan(model.engine(), "party-users");
+        users = new TableScan(model.engine(), "users");
         model.observe(this);
     }
 
@@ -141,8 +143,11 @@ final class GroupTravelsWhole implements Invariant, EventObserver
         }
 
         final UserGroup group = new UserGroup(start.instanceId());
-        final long partyId = plan.isParty() ? members.get(plan.members().get(0), "party") : 0;
-        group.userIds.addAll(partyId == 0 ? plan.members() :
+        // An account may have logged in as another user since its call.
+        final List<Long> asking = plan.order().isEmpty() ? plan.members() :
+            users.ids().stream().filter((userId) -> plan.members().contains(users.get(userId, "account"))).toList();
+        final long partyId = plan.isParty() ? members.get(asking.get(0), "party") : 0;
+        group.userIds.addAll(partyId == 0 ? asking :
             members.ids().stream().filter((userId) -> members.get(userId, "party") == partyId).toList());
         group.order = plan.order();
         planned.put(group.instanceId, group);

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * The parameters of a new dungeon, which tell the invariant who must arrive.
  *
- * @param members  the users that go; with {@code isParty} only the user that asks.
+ * @param members  the users that go; with {@code isParty} only the user that asks. With an order, its account.
  * @param isParty  true if the party of that user goes.
  * @param isBroken true if the dungeon fails to start.
  * @param order    names the call of the {@link Portal} that has created the dungeon, or is empty.

@@ -25,11 +25,11 @@ final class Portal
     }
 
     @Callable
-    void open(final Call call, final String order, final long userId, final boolean isParty, final boolean isBroken)
+    void open(final Call call, final String order, final boolean isParty, final boolean isBroken)
     {
         final Receipts orders = call.load(Receipts.class);
         call.save(new Receipts(with(orders.paid, order), orders.refunded));
-        final NewInstance dungeon = new Plan(List.of(userId), isParty, isBroken, order).dungeon();
+        final NewInstance dungeon = new Plan(List.of(call.accountId()), isParty, isBroken, order).dungeon();
         if (isParty)
         {
             call.createPartyInstance(dungeon, new Refund(order));

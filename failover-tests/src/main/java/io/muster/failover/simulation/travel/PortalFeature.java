@@ -28,7 +28,7 @@ public final class PortalFeature implements SimulatedFeature
     private static final long SETTLE_MAX_MS = 120_000;
     private static final long FIRST_CALL_ID = 2_000L << 32;
     private static final ServiceSet SERVICES = ServiceSet.load(Portal.class.getClassLoader(),
-        List.of(Portal.class.getName(), Portal.class.getName() + " open order userId isParty isBroken"));
+        List.of(Portal.class.getName(), Portal.class.getName() + " open order isParty isBroken"));
 
     private final StoreFeature store;
     private final TravelFeature travel;
@@ -83,8 +83,8 @@ public final class PortalFeature implements SimulatedFeature
             final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
             player.send(buffer, new CallServiceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
                 .callId(FIRST_CALL_ID + calls).attempt(attempt).writer(store.accountOf(player)).number(calls)
-                .method("portal.open").arguments("{\"order\":\"o" + calls + "\",\"userId\":" + player.userId() +
-                ",\"isParty\":" + isParty + ",\"isBroken\":" + isBroken + "}").configs("").limit());
+                .method("portal.open").arguments("{\"order\":\"o" + calls +
+                "\",\"isParty\":" + isParty + ",\"isBroken\":" + isBroken + "}").configs("").limit());
         }
     }
 
