@@ -111,8 +111,8 @@ public final class CreatedGames
                 case ConstantInstruction _, LoadInstruction _ -> above++;
                 case FieldInstruction field when field.opcode() == Opcode.GETSTATIC -> above++;
                 case OperatorInstruction it -> above -= it.opcode().name().matches(".NEG|ARRAYLENGTH") ? 0 : 1;
-                case FieldInstruction field when field.opcode() == Opcode.GETFIELD -> {}
-                case ConvertInstruction _, TypeCheckInstruction _, PseudoInstruction _ -> {}
+                case FieldInstruction field when field.opcode() == Opcode.GETFIELD -> { }
+                case ConvertInstruction _, TypeCheckInstruction _, PseudoInstruction _ -> { }
                 default ->
                 {
                     return true;
