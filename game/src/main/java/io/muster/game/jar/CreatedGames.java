@@ -8,16 +8,20 @@ import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.PseudoInstruction;
+import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.ConvertInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
 import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.classfile.instruction.OperatorInstruction;
+import java.lang.classfile.instruction.ThrowInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.util.ArrayList;
@@ -25,6 +29,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.stream.IntStream;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -79,12 +84,33 @@ public final class CreatedGames
         for (int i = 0; i < code.size(); i++)
         {
             if (code.get(i) instanceof ConstantInstruction constant &&
-                constant.constantValue() instanceof String text && mayBeName(code.subList(i + 1, code.size())))
+                constant.constantValue() instanceof String text && mayBeName(code.subList(i + 1, code.size())) &&
+                !hasComputedAlternative(code, i))
             {
                 names.add(text);
             }
         }
         return names;
+    }
+
+    /** True for the text in {@code flag ? "a" : name}, which does not tell what the code creates. */
+    private static boolean hasComputedAlternative(final List<CodeElement> code, final int text)
+    {
+        final Label end = endOfBranch(code.get(text + 1));
+        return end != null && IntStream.range(1, code.size()).filter((i) -> end.equals(endOfBranch(code.get(i))))
+            .mapToObj((i) -> code.get(i - 1))
+            .anyMatch((last) -> !(last instanceof ConstantInstruction || last instanceof ThrowInstruction));
+    }
+
+    /** Returns the place at which the branches of an expression meet, or null if an element ends no branch. */
+    private static Label endOfBranch(final CodeElement element)
+    {
+        return switch (element)
+        {
+            case BranchInstruction jump when jump.opcode() == Opcode.GOTO -> jump.target();
+            case LabelTarget target -> target.label();
+            default -> null;
+        };
     }
 
     /**

@@ -51,6 +51,10 @@ class CreatedGamesTest
         none == null ? Destination.area(TOY) : Destination.create("arena", none.with(TOY, 1))     | false
         Destination.create("arena", GameParameters.NONE.with(name, -name.length() + 1))           | false
         Destination.create(none == null ? TOY : "arena", none)                                    | true
+        Destination.create(none == null ? "arena" : name, none)                                   | true
+        Destination.create(none == null ? name : "arena", none)                                   | true
+        Destination.create(none == null ? "arena" : "other", none)                                | false
+        Destination.create(switch (name) { case "" -> "arena"; default -> throw null; }, none)    | false
         (java.util.function.BiFunction<String, GameParameters, Object>)Destination::create        | true
         """)
     void shouldFindTheGamesThatCodeMayCreate(final String code, final boolean isCreated) throws IOException
