@@ -112,7 +112,8 @@ public interface Stage
      * The players play on until the target runs and has a seat for each. Then {@link Game#handOver} is called for each
      * member, and only after that {@link Game#leave} for each. After any failure all members are in their seats, and
      * {@link Game#transferRefused} is called for each. A member without a connection is such a failure.
-     * A second request for players that are on their way gets {@code REQUEST_PENDING}.
+     * A second request for players that are on their way gets {@code REQUEST_PENDING}. A seat that is free, or that the
+     * game has just released, is left out.
      *
      * @throws IllegalArgumentException when there is no such seat, or more than {@link #GROUP_SEATS_MAX} are taken.
      * @throws IllegalStateException    beyond {@link #TRANSFERS_PER_TICK_MAX}.

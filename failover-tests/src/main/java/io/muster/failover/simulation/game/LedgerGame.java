@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -28,6 +29,7 @@ final class LedgerGame implements Game
     private final UnsafeBuffer output = new UnsafeBuffer(new byte[LedgerPayload.BYTES]);
     private final LedgerGameType type;
     private final List<Runnable> atNextTick = new ArrayList<>();
+    final BitSet releasedSeats = new BitSet();
     private Stage stage;
     private int[] players;
     private int[] stays;
@@ -73,6 +75,7 @@ final class LedgerGame implements Game
     @Override
     public void join(final int seat, final Player player)
     {
+        releasedSeats.clear(seat);
         players[seat] = NOBODY;
         stays[seat] = 0;
         inputs[seat] = 0;
@@ -141,6 +144,7 @@ final class LedgerGame implements Game
             case RELEASE ->
             {
                 stage.releaseSeat(seat);
+                releasedSeats.set(seat);
                 players[seat] = NOBODY;
             }
             case DESCRIBE -> describe(stage.random().nextInt(96));

@@ -163,4 +163,10 @@ public final class LedgerGameType implements GameType
     {
         return new LedgerGame(this);
     }
+
+    /** True if a game of this type has released the last player of a seat, who stays on its stage for that step. */
+    public static boolean hasReleased(final Game game, final int seat)
+    {
+        return ((LedgerGame)game).releasedSeats.get(seat);
+    }
 }

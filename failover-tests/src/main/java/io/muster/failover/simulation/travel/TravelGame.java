@@ -262,7 +262,8 @@ final class TravelGame implements Game
 
     private IntStream freeToGo()
     {
-        return IntStream.range(0, asked.length).filter((seat) -> stage.player(seat) != null && asked[seat] == 0);
+        return IntStream.range(0, asked.length).filter((seat) -> stage.player(seat) != null && asked[seat] == 0 &&
+            !LedgerGameType.hasReleased(inner, seat));
     }
 
     private List<Long> userIdsOf(final IntStream seats)
