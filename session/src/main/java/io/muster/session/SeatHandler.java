@@ -16,6 +16,7 @@ import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.UserUnseatedDecoder;
 import io.muster.codecs.seat.Causes;
+import io.muster.node.play.Delivery;
 import io.muster.session.backend.GameNodePublisher;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
@@ -33,6 +34,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class SeatHandler implements Feature
 {
     private final UnsafeBuffer payloads = new UnsafeBuffer(0, 0);
+    private final Delivery delivery = new Delivery();
     private final NanoClock clock;
     private final Players players;
     private final PlayerPublisher publisher;
@@ -40,6 +42,7 @@ final class SeatHandler implements Feature
     private final SeatBarrier barrier;
     private final SessionCounters counters;
     private final long attachRetryNs;
+    private final LendingPolicy lending;
 
     SeatHandler(
         final NanoClock clock,
@@ -48,8 +51,10 @@ final class SeatHandler implements Feature
         final GameNodePublisher play,
         final SeatBarrier barrier,
         final SessionCounters counters,
-        final long attachRetryNs)
+        final long attachRetryNs,
+        final LendingPolicy lending)
     {
+        this.lending = lending;
         this.clock = clock;
         this.players = players;
         this.publisher = publisher;
@@ -67,6 +72,7 @@ final class SeatHandler implements Feature
             player.seat.ackedOutputSeq = Math.max(player.seat.ackedOutputSeq, message.ackedOutputSeq());
             player.seat.inputSeq = Math.max(player.seat.inputSeq, message.inputSeq());
             player.seat.countPacket();
+            player.seat.busyInputs++;
             play.seatInput(player, message);
             counters.inputs.increment();
         }
@@ -85,56 +91,41 @@ final class SeatHandler implements Feature
     /** Copies the payloads of a tick to their players. */
     void on(final TickOutputsDecoder packet)
     {
-        for (final DeliveriesDecoder delivery : packet.deliveries())
-        {
-            delivery.sbeSkip();
-        }
-        packet.wrapPayloads(payloads);
-
         final long instanceId = packet.instanceId();
-        for (final DeliveriesDecoder delivery : packet.sbeRewind().deliveries())
+        for (final DeliveriesDecoder entry : Delivery.entriesOf(packet, payloads))
         {
-            if (delivery.payloadOffset() + delivery.payloadLength() > payloads.capacity())
+            if (entry.payloadOffset() + entry.payloadLength() > payloads.capacity())
             {
                 counters.messagesUnknown.increment();
                 return;
             }
-            deliver(instanceId, delivery);
-        }
-    }
-
-    private void deliver(final long instanceId, final DeliveriesDecoder delivery)
-    {
-        final Player player = playerWithSeat(delivery.userId(), instanceId, delivery.eventSeq());
-        if (player != null && delivery.key() == DeliveriesDecoder.keyNullValue())
-        {
-            publisher.output(player, delivery, payloads);
-            counters.outputs.increment();
-        }
-        else if (player != null)
-        {
-            publisher.state(player, delivery, payloads);
-            counters.states.increment();
+            delivery.of(entry, payloads);
+            deliverTo(playerWithSeat(entry.userId(), instanceId, entry.eventSeq()));
         }
     }
 
     void on(final SeatOutputDecoder packet)
     {
-        final Player player = playerWithSeat(packet.userId(), packet.instanceId(), packet.eventSeq());
-        if (player != null)
-        {
-            publisher.output(player, packet);
-            counters.outputs.increment();
-        }
+        delivery.output(packet.outputSeq()).at(packet.tick(), packet.ackedInputSeq())
+            .payload(packet.buffer(), packet.limit() + SeatOutputDecoder.payloadHeaderLength(), packet.payloadLength());
+        deliverTo(playerWithSeat(packet.userId(), packet.instanceId(), packet.eventSeq()));
     }
 
     void on(final SeatStateDecoder packet)
     {
-        final Player player = playerWithSeat(packet.userId(), packet.instanceId(), packet.eventSeq());
-        if (player != null)
+        delivery.state(packet.key(), packet.stateSeq(), packet.previousStateSeq())
+            .at(packet.tick(), packet.ackedInputSeq())
+            .payload(packet.buffer(), packet.limit() + SeatStateDecoder.payloadHeaderLength(), packet.payloadLength());
+        deliverTo(playerWithSeat(packet.userId(), packet.instanceId(), packet.eventSeq()));
+    }
+
+    private void deliverTo(final Player playerOrNull)
+    {
+        if (playerOrNull != null)
         {
-            publisher.state(player, packet);
-            counters.states.increment();
+            publisher.deliver(playerOrNull, delivery);
+            (delivery.isOutput() ? counters.outputs : counters.states).increment();
+            lending.onDelivery(playerOrNull, delivery.tick);
         }
     }
 

@@ -108,7 +108,8 @@ final class SessionFeatures
         region = new OwnRegion(settings.region, clock, backend, commands, sessionNodes, this::close);
         final SeatBarrier barrier =
             new SeatBarrier(clock, play, counters.flushesTimedOut, settings.attachRetryNs, this::onBarrierPassed);
-        seats = new SeatHandler(clock, players, publisher, play, barrier, counters, settings.attachRetryNs);
+        final LendingPolicy lending = new LendingPolicy(clock, publisher, rings.loans(), counters.inputs, nodeId);
+        seats = new SeatHandler(clock, players, publisher, play, barrier, counters, settings.attachRetryNs, lending);
         final SeatAdmission admission =
             new SeatAdmission(rings.overload(), players::users, players::countSeated, counters.seatWaits);
         mutes = new MutedPlayers(clock, players, publisher);
@@ -149,7 +150,7 @@ final class SessionFeatures
         inOrder = new Feature[]{
             region, nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
             watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages, balances, versions,
-            nearerNodes, new NodeListUpdates(players, publisher, sessionNodes), versionNotices };
+            nearerNodes, new NodeListUpdates(players, publisher, sessionNodes), versionNotices, lending };
     }
 
     void onRegistered()

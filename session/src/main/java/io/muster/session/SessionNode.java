@@ -110,6 +110,7 @@ public final class SessionNode implements Node
         final LocalPeers local = threadSource.localPeers();
         local.setSessionNodeId(node.nodeId);
         final Gateway gateway = startGateway(certificate, threads, local.pace, onFailure);
+        local.lendBy(gateway.rings().loans()::newLenderOrNull);
 
         final int tcpPort = gateway.tcpPort();
         final int webSocketPort = gateway.webSocketPort();

@@ -15,6 +15,9 @@ public final class InstanceRegistry
     /** Number of ended ids that are remembered. Packets for older ones are rejected with INSTANCE_UNKNOWN. */
     static final int ENDED_MAX = 4096;
 
+    /** The sockets of the players of these instances. */
+    public final BorrowedSockets sockets = new BorrowedSockets(this);
+
     private final TickWheels wheels;
     private final InstanceHost host;
     private final int instancesMax;
@@ -113,6 +116,7 @@ public final class InstanceRegistry
     {
         counters.instancesAlone.getAndAdd(wantsStandby(instance) ? -1 : 0);
         byId.remove(instance.id());
+        instance.seats.giveSocketsBack();
         instance.wheel.remove(instance);
         counters.instances.getAndAdd(-1);
         counters.countSnapshot(instance, -1);

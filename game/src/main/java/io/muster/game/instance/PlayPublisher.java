@@ -1,6 +1,7 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAttachedEncoder;
@@ -10,11 +11,16 @@ import io.muster.codecs.SeatOutputEncoder;
 import io.muster.codecs.SeatRefusedEncoder;
 import io.muster.codecs.SeatStateEncoder;
 import io.muster.codecs.SeatWaitsForStoreEncoder;
+import io.muster.codecs.TickOutputsDecoder;
+import io.muster.codecs.TickOutputsDecoder.DeliveriesDecoder;
 import io.muster.codecs.TickOutputsEncoder.DeliveriesEncoder;
 import io.muster.game.output.UnackedOutputs;
 import io.muster.game.output.UnackedStates;
+import io.muster.node.play.Delivery;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.function.IntSupplier;
 
@@ -32,12 +38,18 @@ public final class PlayPublisher
     private final SeatFlushedEncoder seatFlushed = new SeatFlushedEncoder();
     private final SeatWaitsForStoreEncoder seatWaitsForStore = new SeatWaitsForStoreEncoder();
     private final SeatBalancesStoredEncoder seatBalancesStored = new SeatBalancesStoredEncoder();
+    private final MessageHeaderDecoder heldHeader = new MessageHeaderDecoder();
+    private final TickOutputsDecoder heldTick = new TickOutputsDecoder();
+    private final UnsafeBuffer heldPayloads = new UnsafeBuffer(0, 0);
+    private final Delivery delivery = new Delivery();
     private final RingBuffer ring;
     private final InstanceCounters counters;
     private final TickPackets tickPackets;
     private IntSupplier frontNodeId = () -> 0;
     /** Null where nothing can read the ring during a tick. */
     private RoomWait roomWait;
+    /** Null unless the packets of this publisher leave the worker at once. */
+    private BorrowedSockets sockets;
     private boolean isInTick;
     private boolean hasLackedRoom;
 
@@ -73,6 +85,12 @@ public final class PlayPublisher
         frontNodeId = nodeId;
     }
 
+    /** Writes outputs and states to the sockets that the worker has borrowed. Called before the start. */
+    public void writeTo(final BorrowedSockets borrowed)
+    {
+        sockets = borrowed;
+    }
+
     /** Lets outputs and states wait for room. Called before the start. */
     public void waitWith(final RoomWait wait)
     {
@@ -99,11 +117,36 @@ public final class PlayPublisher
     /** Sends a packet that was held, or drops it if there is no room. */
     public void forward(final int nodeId, final DirectBuffer packet, final int offset, final int length)
     {
+        if (sockets != null && sockets.isBorrowingFrom(nodeId) &&
+            heldHeader.wrap(packet, offset).templateId() == TickOutputsDecoder.TEMPLATE_ID)
+        {
+            forward(nodeId, heldTick.wrapAndApplyHeader(packet, offset, heldHeader));
+            return;
+        }
         awaitRoom();
         if (!ring.write(nodeId, packet, offset, length))
         {
             counters.outputsBackPressured.increment();
         }
+    }
+
+    private void forward(final int nodeId, final TickOutputsDecoder packet)
+    {
+        final Seats seats = sockets.seatsOrNull(packet.instanceId());
+        for (final DeliveriesDecoder entry : Delivery.entriesOf(packet, heldPayloads))
+        {
+            final Seat seat = seats == null ? null : seats.of(entry.userId());
+            delivery.of(entry, heldPayloads);
+            if (seat == null || !sockets.send(seat, delivery))
+            {
+                sockets.flush(); // No socket stays locked while the worker waits for room.
+                if (!collect(packet.instanceId(), nodeId, entry.userId(), entry.eventSeq()))
+                {
+                    counters.outputsBackPressured.increment();
+                }
+            }
+        }
+        endTick();
     }
 
     /** Collects the outputs and states of one instance until {@link #endTick}. */
@@ -123,10 +166,15 @@ public final class PlayPublisher
     {
         isInTick = false;
         tickPackets.flush();
+        if (sockets != null)
+        {
+            sockets.flush();
+        }
     }
 
     void seatAttached(final long instanceId, final Seat seat, final long roomCode)
     {
+        seat.giveSocketBack();
         final int index = claim(seat.nodeId, SeatAttachedEncoder.BLOCK_LENGTH);
         if (index >= 0)
         {
@@ -147,79 +195,74 @@ public final class PlayPublisher
     /** Sends the seat's next unsent output. Returns false if there is no room. */
     boolean seatOutput(final long instanceId, final Seat seat)
     {
-        if (ring == null)
-        {
-            return true;
-        }
         final UnackedOutputs outputs = seat.outputs;
-        final int length = outputs.unsentLength();
-        final DeliveriesEncoder delivery =
-            collect(instanceId, seat, outputs.unsentBuffer(), outputs.unsentOffset(), length);
-        if (delivery != null)
-        {
-            delivery.seq(outputs.unsentSeq()).previousStateSeq(0).tick(outputs.unsentTick())
-                .key(DeliveriesEncoder.keyNullValue());
-            counters.outputsSent.increment();
-            return true;
-        }
-
-        final int index = claim(
-            seat.nodeId, SeatOutputEncoder.BLOCK_LENGTH + SeatOutputEncoder.payloadHeaderLength() + length);
-        if (index < 0)
-        {
-            return false;
-        }
-
-        seatOutput.wrapAndApplyHeader(ring.buffer(), index, header)
-            .instanceId(instanceId)
-            .userId(seat.userId)
-            .eventSeq(seat.attachedEventSeq)
-            .outputSeq(outputs.unsentSeq())
-            .ackedInputSeq(seat.appliedInputSeq)
-            .tick(outputs.unsentTick())
-            .putPayload(outputs.unsentBuffer(), outputs.unsentOffset(), length);
-        ring.commit(index);
-        counters.outputsSent.increment();
-        return true;
+        delivery.output(outputs.unsentSeq()).at(outputs.unsentTick(), seat.appliedInputSeq)
+            .payload(outputs.unsentBuffer(), outputs.unsentOffset(), outputs.unsentLength());
+        return ring == null || send(instanceId, seat, counters.outputsSent);
     }
 
     /** Sends the seat's next unsent state. Returns false if there is no room. */
     boolean seatState(final long instanceId, final Seat seat, final UnackedStates states)
     {
-        if (ring == null)
-        {
-            return true;
-        }
-        final int length = states.unsentLength();
-        final DeliveriesEncoder delivery =
-            collect(instanceId, seat, states.unsentBuffer(), states.unsentOffset(), length);
-        if (delivery != null)
-        {
-            delivery.seq(states.unsentSeq()).previousStateSeq(states.previousSeq()).tick(states.unsentTick())
-                .key((short)states.unsentKey());
-            counters.statesSent.increment();
-            return true;
-        }
+        delivery.state(states.unsentKey(), states.unsentSeq(), states.previousSeq())
+            .at(states.unsentTick(), seat.appliedInputSeq)
+            .payload(states.unsentBuffer(), states.unsentOffset(), states.unsentLength());
+        return ring == null || send(instanceId, seat, counters.statesSent);
+    }
 
-        final int index = claim(
-            seat.nodeId, SeatStateEncoder.BLOCK_LENGTH + SeatStateEncoder.payloadHeaderLength() + length);
+    private boolean send(final long instanceId, final Seat seat, final AtomicCounter sent)
+    {
+        if (sockets != null && sockets.send(seat, delivery) ||
+            isInTick && collect(instanceId, seat.nodeId, seat.userId, seat.attachedEventSeq) ||
+            sendAlone(instanceId, seat))
+        {
+            seat.sentMark = delivery.mark();
+            sent.increment();
+            return true;
+        }
+        return false;
+    }
+
+    private boolean sendAlone(final long instanceId, final Seat seat)
+    {
+        seat.giveSocketBack();
+        if (!isInTick)
+        {
+            awaitRoom();
+        }
+        final int index = claim(seat.nodeId, delivery.length + (delivery.isOutput() ?
+            SeatOutputEncoder.BLOCK_LENGTH + SeatOutputEncoder.payloadHeaderLength() :
+            SeatStateEncoder.BLOCK_LENGTH + SeatStateEncoder.payloadHeaderLength()));
         if (index < 0)
         {
             return false;
         }
 
-        seatState.wrapAndApplyHeader(ring.buffer(), index, header)
-            .instanceId(instanceId)
-            .userId(seat.userId)
-            .eventSeq(seat.attachedEventSeq)
-            .stateSeq(states.unsentSeq())
-            .previousStateSeq(states.previousSeq())
-            .ackedInputSeq(seat.appliedInputSeq)
-            .tick(states.unsentTick())
-            .key((short)states.unsentKey())
-            .putPayload(states.unsentBuffer(), states.unsentOffset(), length);
+        if (delivery.isOutput())
+        {
+            seatOutput.wrapAndApplyHeader(ring.buffer(), index, header)
+                .instanceId(instanceId)
+                .userId(seat.userId)
+                .eventSeq(seat.attachedEventSeq)
+                .outputSeq(delivery.seq)
+                .ackedInputSeq(delivery.ackedInputSeq)
+                .tick(delivery.tick)
+                .putPayload(delivery.buffer, delivery.offset, delivery.length);
+        }
+        else
+        {
+            seatState.wrapAndApplyHeader(ring.buffer(), index, header)
+                .instanceId(instanceId)
+                .userId(seat.userId)
+                .eventSeq(seat.attachedEventSeq)
+                .stateSeq(delivery.seq)
+                .previousStateSeq(delivery.previousStateSeq)
+                .ackedInputSeq(delivery.ackedInputSeq)
+                .tick(delivery.tick)
+                .key(delivery.key)
+                .putPayload(delivery.buffer, delivery.offset, delivery.length);
+        }
         ring.commit(index);
-        counters.statesSent.increment();
         return true;
     }
 
@@ -277,14 +320,18 @@ public final class PlayPublisher
         }
     }
 
-    /** Adds a payload to the packet of this tick. Returns null if the payload needs a packet of its own. */
-    private DeliveriesEncoder collect(
-        final long instanceId, final Seat seat, final DirectBuffer payload, final int offset, final int length)
+    /** Adds the delivery to the packet of this tick. Returns false if the ring buffer is nearly full. */
+    private boolean collect(final long instanceId, final int nodeId, final long userId, final long eventSeq)
     {
         awaitRoom();
-        final DeliveriesEncoder delivery = isInTick ? tickPackets.add(instanceId, seat, payload, offset, length) : null;
-        return delivery == null ? null :
-            delivery.userId(seat.userId).eventSeq(seat.attachedEventSeq).ackedInputSeq(seat.appliedInputSeq);
+        final DeliveriesEncoder entry =
+            tickPackets.add(instanceId, nodeId, delivery.buffer, delivery.offset, delivery.length);
+        if (entry != null)
+        {
+            entry.userId(userId).eventSeq(eventSeq).ackedInputSeq(delivery.ackedInputSeq).seq(delivery.seq)
+                .previousStateSeq(delivery.previousStateSeq).tick(delivery.tick).key(delivery.key);
+        }
+        return entry != null;
     }
 
     private int claim(final int nodeId, final int bytes)

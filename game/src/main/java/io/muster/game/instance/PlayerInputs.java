@@ -110,6 +110,7 @@ final class PlayerInputs
     {
         if (seat.mayReply(nowNs, host.limits().replyIntervalNs()))
         {
+            seat.giveSocketBack();
             host.players().seatRefused(nodeId, instanceId, seat.userId, packet.eventSeq(), code);
         }
     }

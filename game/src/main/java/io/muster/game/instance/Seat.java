@@ -11,6 +11,7 @@ import io.muster.game.output.ResendTimer;
 import io.muster.game.output.StateWindow;
 import io.muster.game.output.UnackedOutputs;
 import io.muster.game.output.UnackedStates;
+import io.muster.node.play.LentSocket;
 import org.agrona.DirectBuffer;
 
 import java.util.concurrent.TimeUnit;
@@ -63,6 +64,10 @@ final class Seat
     /** Earliest time of the next reply to an input that is out of order. */
     long nextReplyNs;
     long takenNs;
+    /** The socket of the player while the worker has borrowed it, or null. */
+    LentSocket socket;
+    /** The mark of the last delivery, or 0 if another packet has followed it. */
+    long sentMark;
 
     private long repeatRepliedNs;
     private final OutputLimits limits;
@@ -114,8 +119,20 @@ final class Seat
         repeatRepliedNs = nowNs - REPEAT_REPLY_NS;
     }
 
+    /** Returns a borrowed socket, so that later deliveries stay behind a packet that takes the way between nodes. */
+    void giveSocketBack()
+    {
+        sentMark = 0;
+        if (socket != null)
+        {
+            socket.giveBack();
+            socket = null;
+        }
+    }
+
     void vacate()
     {
+        giveSocketBack();
         userId = 0;
         nodeId = 0;
         isOverrun = false;
@@ -270,6 +287,10 @@ final class Seat
             if (isAll || room > 0 && window.isOpen(nowNs, host.limits().resendNs()))
             {
                 flushStates(instanceId, nowNs, host, isAll ? Integer.MAX_VALUE : STATES_BYTES_MAX);
+            }
+            if (socket != null)
+            {
+                socket.flush();
             }
         }
     }

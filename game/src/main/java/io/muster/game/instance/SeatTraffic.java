@@ -63,6 +63,7 @@ public final class SeatTraffic
         {
             seat.attachment = attachment;
             seat.nodeId = 0;
+            seat.giveSocketBack();
             actions.setConnected(seat, false);
         }
     }

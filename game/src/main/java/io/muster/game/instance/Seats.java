@@ -300,6 +300,14 @@ final class Seats
         }
     }
 
+    void giveSocketsBack()
+    {
+        for (int i = 0; i < places; i++)
+        {
+            seats[i].giveSocketBack();
+        }
+    }
+
     /** Tells the session node of each player that the writes of the game wait. */
     void reportStoreOutage(final long instanceId, final boolean isPaused)
     {

@@ -34,11 +34,11 @@ final class TickPackets
      * @return null if the ring buffer is nearly full.
      */
     DeliveriesEncoder add(
-        final long instanceId, final Seat seat, final DirectBuffer payload, final int offset, final int length)
+        final long instanceId, final int nodeId, final DirectBuffer payload, final int offset, final int length)
     {
         for (int i = 0; i < openCount; i++)
         {
-            if (packets.get(i).nodeId() == seat.nodeId)
+            if (packets.get(i).nodeId() == nodeId)
             {
                 final DeliveriesEncoder delivery = packets.get(i).add(payload, offset, length);
                 if (delivery != null)
@@ -60,7 +60,7 @@ final class TickPackets
             packets.add(new TickPacket());
         }
         final TickPacket packet = packets.get(openCount++);
-        packet.begin(seat.nodeId, instanceId);
+        packet.begin(nodeId, instanceId);
         return packet.add(payload, offset, length);
     }
 

@@ -248,7 +248,11 @@ public final class TickWheel
         {
             final Instance instance = due[i];
             progress.startCall(instance.id());
-            instance.tick(roundOf(position) - instance.wheelRound + 1, nowNs);
+            instances.sockets.readBeforeTick(instance, nowNs);
+            if (!instance.isClosed())
+            {
+                instance.tick(roundOf(position) - instance.wheelRound + 1, nowNs);
+            }
             final long endedNs = clock.nanoTime();
             instance.tickTimes.record(endedNs - startedNs);
             counters.tickDurations.record(endedNs - startedNs, 1);

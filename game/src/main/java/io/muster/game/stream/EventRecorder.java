@@ -55,6 +55,13 @@ public final class EventRecorder
         return clock.time();
     }
 
+    /** True if so many events wait that the game agent must not sleep until its next timer. */
+    public boolean hasManyWaiting()
+    {
+        final EventRing ring = rings.get();
+        return ring != null && ring.events.size() >= Math.min(EventSender.EAGER_BYTES, ring.events.capacity() / 4);
+    }
+
     /** Copies an event that was held for the game agent. */
     public void forward(final DirectBuffer message, final int offset, final int length)
     {

@@ -27,6 +27,9 @@ public final class EventSender
     /** A batch takes no further event beyond this length. */
     private static final int BATCH_BYTES_MAX = 60 << 10;
 
+    /** Events of this length are sent without waiting for the interval. */
+    static final int EAGER_BYTES = BATCH_BYTES_MAX / 2;
+
     /** Time between batches that are not full. It bounds the transactions that events cost the store. */
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -124,7 +127,7 @@ public final class EventSender
         }
 
         return !ring.isEmpty() &&
-            (nextSequence == 1 || nowNs - sentNs >= INTERVAL_NS || ring.events.size() >= BATCH_BYTES_MAX / 2);
+            (nextSequence == 1 || nowNs - sentNs >= INTERVAL_NS || ring.events.size() >= EAGER_BYTES);
     }
 
     private void fillBatch()

@@ -12,6 +12,7 @@ import io.muster.game.progress.SlowestInstances;
 import io.muster.game.progress.WorkerProgress;
 import io.muster.game.standby.Standbys;
 import io.muster.game.store.StoreClient;
+import io.muster.game.stream.EventRecorder;
 import io.muster.game.version.VersionLibrary;
 import io.muster.node.play.LocalPeers;
 import io.muster.node.play.TickPace;
@@ -43,6 +44,7 @@ public final class WorkerAgent implements Agent
     private final NanoClock clock;
     private final WorkerChannel channel;
     private final StoreClient store;
+    private final EventRecorder events;
     private final WorkerProgress progress;
     private final MasterPublisher toMaster;
     private final PlayPublisher toPlayers;
@@ -80,6 +82,7 @@ public final class WorkerAgent implements Agent
         this.clock = clock;
         this.channel = channel;
         store = host.store();
+        events = host.events();
         progress = channel.progress();
         toMaster = host.master();
         toPlayers = host.players();
@@ -101,6 +104,8 @@ public final class WorkerAgent implements Agent
     public void join(final LocalPeers local)
     {
         toPlayers.nameFrontNode(local::sessionNodeId);
+        instances.sockets.join(local);
+        toPlayers.writeTo(instances.sockets);
         pace = local.pace;
         pace.addWorker(() -> dueNs);
     }
@@ -139,7 +144,9 @@ public final class WorkerAgent implements Agent
             return POLL_NS;
         }
 
-        return Math.max(Math.min(untilTickNs, standbys.untilPollNs(nowNs)), tickedNs + POLL_NS - nowNs);
+        final long untilWorkNs =
+            Math.min(Math.min(untilTickNs, standbys.untilPollNs(nowNs)), instances.sockets.untilReadNs(nowNs));
+        return Math.max(untilWorkNs, tickedNs + POLL_NS - nowNs);
     }
 
     /**
@@ -194,7 +201,16 @@ public final class WorkerAgent implements Agent
     private int play(final long nowNs)
     {
         final long clearedNs = pace.clearedNs(nowNs);
-        return fromPlayers.poll(nowNs) + tick(nowNs, clearedNs);
+        final int packets = fromPlayers.poll(nowNs);
+        final int ticks = tick(nowNs, clearedNs);
+        if (!instances.sockets.isBorrowing())
+        {
+            return packets + ticks;
+        }
+        // Work wakes the other threads of the process. Ticks that have used only borrowed sockets leave them nothing.
+        final boolean hasLeftWork =
+            channel.toPlayers().size() > 0 || channel.commands().size() > 0 || events.hasManyWaiting();
+        return packets + (ticks > 0 && clearedNs - dueNs >= 0 || hasLeftWork ? 1 : 0);
     }
 
     private int tick(final long nowNs, final long clearedNs)
@@ -212,11 +228,12 @@ public final class WorkerAgent implements Agent
                 tickedNs = nowNs;
             }
         }
-        final int work = ticked + standbys.poll(nowNs);
         if (ticked > 0)
         {
             planTick(nowNs);
         }
+        instances.sockets.readBetweenTicks(dueNs, nowNs);
+        final int work = ticked + standbys.poll(nowNs);
         tickLateness.publish(nowNs);
         wheels.prune();
         if (nowNs - windowEndNs >= 0)

@@ -9,6 +9,7 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
  * The nodes of one process, which exchange their packets through ring buffers instead of the media driver. Each node
@@ -23,6 +24,7 @@ public final class LocalPeers
     private final AtomicInteger senders = new AtomicInteger();
 
     private volatile int sessionNodeId;
+    private volatile Supplier<SocketLender> lenders = () -> null;
 
     /** Returns the id of the session node of this process, or 0. */
     public int sessionNodeId()
@@ -33,6 +35,18 @@ public final class LocalPeers
     public void setSessionNodeId(final int nodeId)
     {
         sessionNodeId = nodeId;
+    }
+
+    /** Lets the session node lend sockets. @param newLenders returns a lender for one worker, or null for none yet. */
+    public void lendBy(final Supplier<SocketLender> newLenders)
+    {
+        lenders = newLenders;
+    }
+
+    /** Returns a new lender for the calling worker, or null while the session node lends nothing. */
+    public SocketLender newLenderOrNull()
+    {
+        return lenders.get();
     }
 
     /** Adds a node, and returns the ring buffer from which it reads. */

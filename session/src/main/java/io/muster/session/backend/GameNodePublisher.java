@@ -3,12 +3,10 @@ package io.muster.session.backend;
 import io.muster.codecs.AttachSeatEncoder;
 import io.muster.codecs.DetachSeatEncoder;
 import io.muster.codecs.FlushSeatEncoder;
-import io.muster.codecs.InputBytesDecoder;
 import io.muster.codecs.InputDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputAckDecoder;
-import io.muster.codecs.SeatAckEncoder;
-import io.muster.codecs.SeatInputEncoder;
+import io.muster.session.frame.PlayFrames;
 import io.muster.session.player.Player;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -21,11 +19,9 @@ public final class GameNodePublisher
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final AttachSeatEncoder attachSeat = new AttachSeatEncoder();
     private final DetachSeatEncoder detachSeat = new DetachSeatEncoder();
-    private final SeatInputEncoder seatInput = new SeatInputEncoder();
     private final FlushSeatEncoder flushSeat = new FlushSeatEncoder();
-    private final SeatAckEncoder seatAck = new SeatAckEncoder();
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH +
-        SeatInputEncoder.BLOCK_LENGTH + SeatInputEncoder.payloadHeaderLength() + InputBytesDecoder.lengthMaxValue()]);
+    private final PlayFrames frames = new PlayFrames();
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[PlayFrames.PACKET_BYTES_MAX]);
 
     private final Backend backend;
     private final PendingDetaches detaches;
@@ -88,37 +84,13 @@ public final class GameNodePublisher
     /** Forwards an input. */
     public void seatInput(final Player player, final InputDecoder input)
     {
-        final int payloadLength = input.payloadLength();
-        seatInput.wrapAndApplyHeader(buffer, 0, header)
-            .instanceId(player.seat.instanceId)
-            .userId(player.userId())
-            .inputSeq(input.inputSeq())
-            .ackedOutputSeq(input.ackedOutputSeq())
-            .ackedStateSeq(input.ackedStateSeq())
-            .eventSeq(eventSeq(player, input.eventSeq()))
-            .attachment(player.seat.attachment)
-            .putPayload(input.buffer(), input.limit() + InputDecoder.payloadHeaderLength(), payloadLength);
-        offer(player, seatInput.encodedLength());
+        backend.sendPacket(player.seat.gameNodeId, buffer, 0, frames.seatInput(player, input, buffer, 0));
     }
 
     /** Forwards an acknowledgement of outputs and states. */
     public void seatAck(final Player player, final OutputAckDecoder ack)
     {
-        seatAck.wrapAndApplyHeader(buffer, 0, header)
-            .instanceId(player.seat.instanceId)
-            .userId(player.userId())
-            .attachment(player.seat.attachment)
-            .outputSeq(ack.outputSeq())
-            .ackedTick(Math.max(0, ack.ackedTick()))
-            .ackedStateSeq(ack.ackedStateSeq())
-            .eventSeq(eventSeq(player, ack.eventSeq()));
-        offer(player, seatAck.encodedLength());
-    }
-
-    /** A player may leave out the last event that it has received. */
-    private static long eventSeq(final Player player, final long receivedEventSeq)
-    {
-        return receivedEventSeq > 0 ? receivedEventSeq : player.seat.eventSeq;
+        backend.sendPacket(player.seat.gameNodeId, buffer, 0, frames.seatAck(player, ack, buffer, 0));
     }
 
     private boolean offer(final Player player, final int bodyLength)

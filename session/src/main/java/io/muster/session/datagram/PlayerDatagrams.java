@@ -53,6 +53,12 @@ public final class PlayerDatagrams implements PathEnd
         this.secret = secret;
     }
 
+    /** True if the player has accepted the offer. */
+    public boolean isAccepted()
+    {
+        return path != null;
+    }
+
     /** Sends a message by the right path. Returns false if the caller must write it to the connection. */
     public boolean send(final DirectBuffer buffer, final int offset, final int length)
     {

@@ -8,6 +8,7 @@ import io.muster.session.limit.ConnectionLimits;
 import io.muster.session.limit.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.nio.AbstractNioChannel;
 import org.agrona.DirectBuffer;
@@ -18,7 +19,7 @@ import java.nio.channels.SocketChannel;
 
 /**
  * The connection of a player in its event loop, with its rate limits, outgoing data and state. Only the thread of the
- * event loop uses it.
+ * event loop uses it, except that a worker uses a {@link LentConnection}.
  * <p>
  * It is <em>open</em> once its handshakes are complete, <em>closing</em> once {@code Closing} was written (received
  * frames are ignored, and the player has a short time to read the reason), and <em>gone</em> when its channel is
@@ -66,8 +67,13 @@ final class Connection
     boolean isKnownToAgent;
     /** Null until the node has offered datagrams. */
     PlayerDatagrams datagrams;
+    /** The last input that the event loop has forwarded, and the mark of the agent's last message, or 0. */
+    long inputSeq;
+    long mark;
+    /** Null unless the connection is lent. The worker never uses this field. */
+    LentConnection lent;
 
-    private final Framing framing;
+    final Framing framing;
     private final FrameCapture capture;
     private final MemoryBudget memory;
     private final OutgoingBuffers buffers;
@@ -163,6 +169,24 @@ final class Connection
         return userId != 0;
     }
 
+    long userId()
+    {
+        return userId;
+    }
+
+    SocketChannel socket()
+    {
+        return (SocketChannel)((AbstractNioChannel)channel).unsafe().ch();
+    }
+
+    /** Writes bytes that are framed and encrypted already. @param below the handler before that of TLS. */
+    void writeRest(final ChannelHandlerContext below, final ByteBuf rest)
+    {
+        memory.replace(writtenBytes, writtenBytes + rest.capacity());
+        writtenBytes += rest.capacity();
+        below.writeAndFlush(rest, channel.voidPromise());
+    }
+
     boolean hasOutgoing()
     {
         return outgoing != null;
@@ -195,7 +219,7 @@ final class Connection
     {
         try
         {
-            outgoing.readBytes((SocketChannel)((AbstractNioChannel)channel).unsafe().ch(), outgoing.readableBytes());
+            outgoing.readBytes(socket(), outgoing.readableBytes());
             return !outgoing.isReadable();
         }
         catch (final IOException ex)

@@ -1,8 +1,6 @@
 package io.muster.session.gateway;
 
-import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.SessionHeartbeatEncoder;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.ring.InboundRing;
 import org.agrona.DirectBuffer;
@@ -23,8 +21,8 @@ final class ConnectionWriter
     /** As many sockets as the JDK's selector reports at a time, so that reads and writes get equal turns. */
     static final int WRITES_MAX = 1_024;
 
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final SessionHeartbeatEncoder heartbeat = new SessionHeartbeatEncoder();
+    final Heartbeats heartbeats = new Heartbeats();
+
     private final MutableDirectBuffer reply = new UnsafeBuffer(new byte[REPLY_BYTES_MAX]);
     private final MutableDirectBuffer notice = new UnsafeBuffer(new byte[InboundRing.FRAME_OFFSET + Long.BYTES]);
     private final ArrayDeque<Connection> unflushed = new ArrayDeque<>();
@@ -104,10 +102,7 @@ final class ConnectionWriter
     /** Sends a heartbeat, which is also the reply to the player's last one if that is pending. */
     void heartbeat(final Connection connection)
     {
-        heartbeat.wrapAndApplyHeader(reply, 0, header)
-            .clientNs(connection.isHeartbeatPending ? connection.heartbeatNs : 0).serverMs(System.currentTimeMillis());
-        connection.isHeartbeatPending = false;
-        send(connection, reply, 0, MessageHeaderEncoder.ENCODED_LENGTH + SessionHeartbeatEncoder.BLOCK_LENGTH);
+        send(connection, heartbeats.next(connection), 0, Heartbeats.BYTES);
     }
 
     /**

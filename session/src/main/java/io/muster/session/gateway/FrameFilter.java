@@ -1,11 +1,9 @@
 package io.muster.session.gateway;
 
-import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.PlayerHeartbeatDecoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.node.limit.RateLimit;
 import io.muster.session.frame.FrameCheck;
 import io.muster.session.frame.FrameKind;
+import io.muster.session.frame.PlayFrames;
 import io.muster.session.limit.ConnectionLimits;
 import io.muster.session.limit.LimitSettings;
 import io.muster.session.ring.InboundRing;
@@ -33,25 +31,18 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
  */
 final class FrameFilter
 {
-    /** A read costs as much as this many bytes, so that single bytes are not cheaper than messages. */
-    private static final int READ_BYTES_MIN = 256;
     /** The sentence for SCHEMA_FOREIGN, a code that the clients of all releases know and after which none retries. */
     private static final DirectBuffer OUTDATED = new UnsafeBuffer(
         "This client is too old for the server; update it to an SDK of Muster 0.5 or later".getBytes(US_ASCII));
 
-    private final FrameCheck check = new FrameCheck();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final PlayerHeartbeatDecoder playerHeartbeat = new PlayerHeartbeatDecoder();
-    private final RateLimit[] rates = new RateLimit[FrameKind.values().length];
-
     private final NanoClock clock;
     private final GatewaySettings settings;
     private final LimitSettings limits;
-    private final ConnectionLimits connections;
+    private final FrameAdmission admission;
+    private final FrameCheck check;
     private final GatewayCounters counters;
     private final ConnectionWriter writer;
     private final InboundRing inbound;
-    private final byte[] frameBytes;
     private final MutableDirectBuffer frame;
 
     FrameFilter(
@@ -65,13 +56,12 @@ final class FrameFilter
         this.clock = clock;
         this.settings = settings;
         limits = settings.limits;
-        this.connections = connections;
+        admission = new FrameAdmission(settings, connections);
+        check = admission.check;
         this.counters = counters;
         this.writer = writer;
         this.inbound = inbound;
-        frameBytes = new byte[FRAME_OFFSET + settings.frameBytesMax];
-        frame = new UnsafeBuffer(frameBytes);
-        limits.rates.forEach((kind, rate) -> rates[kind.ordinal()] = rate);
+        frame = admission.frame;
     }
 
     /** Starts the timeout of the handshakes. */
@@ -93,29 +83,22 @@ final class FrameFilter
     /** Charges the bytes of a read. Any byte shows that the player is connected. */
     void onRead(final Connection connection, final int bytes)
     {
-        final long nowNs = clock.nanoTime();
-        connection.receivedNs = nowNs;
-        connection.isOverdue = false;
-        connection.bytesFullNs =
-            limits.receivedBytes.take(connection.bytesFullNs, nowNs, Math.max(bytes, READ_BYTES_MIN));
+        admission.chargeRead(connection, bytes, clock.nanoTime());
         pauseIfDue(connection);
     }
 
     /** Charges a frame of any kind, such as a ping or a fragment of a message. */
     void onFrame(final Connection connection)
     {
-        connection.allFramesFullNs = limits.allFrames.take(connection.allFramesFullNs, clock.nanoTime());
+        admission.chargeFrame(connection, clock.nanoTime());
         pauseIfDue(connection);
     }
 
     /** Receives a complete message of a player within the length limit. @param mask of WebSocket, big endian. */
     void onMessage(final Connection connection, final ByteBuf in, final int index, final int length, final int mask)
     {
-        in.getBytes(index, frameBytes, FRAME_OFFSET, length);
-        for (int i = 0; i < length && mask != Framing.NO_MASK; i++)
-        {
-            frameBytes[FRAME_OFFSET + i] ^= (byte)(mask >>> 24 - 8 * (i & 3));
-        }
+        in.getBytes(index, admission.frameBytes, FRAME_OFFSET, length);
+        admission.unmask(length, mask);
         if (connection.datagrams == null || connection.datagrams.onRead(frame, FRAME_OFFSET, length))
         {
             filter(connection, length);
@@ -129,8 +112,7 @@ final class FrameFilter
         {
             return false;
         }
-        connection.bytesFullNs =
-            limits.receivedBytes.take(connection.bytesFullNs, clock.nanoTime(), Math.max(bytes, READ_BYTES_MIN));
+        admission.chargeBytes(connection, bytes, clock.nanoTime());
         return true;
     }
 
@@ -138,7 +120,7 @@ final class FrameFilter
     void onDatagramMessage(final Connection connection, final DirectBuffer buffer, final int offset, final int length)
     {
         onFrame(connection);
-        buffer.getBytes(offset, frameBytes, FRAME_OFFSET, length);
+        buffer.getBytes(offset, admission.frameBytes, FRAME_OFFSET, length);
         filter(connection, length);
     }
 
@@ -146,38 +128,28 @@ final class FrameFilter
     {
         counters.framesReceived.increment();
 
-        if (FrameCheck.isOutdated(frame, FRAME_OFFSET, length))
+        if (admission.isOutdated(length))
         {
             connection.onRefused(frame, FRAME_OFFSET, length);
             writer.close(connection, RefusalCode.SCHEMA_FOREIGN, OUTDATED);
             return;
         }
 
-        final RefusalCode code = check.check(frame, FRAME_OFFSET, length);
-        if (code != NONE)
+        final RefusalCode code = admission.admit(connection, length, clock.nanoTime());
+        if (code == NONE)
         {
-            connection.onRefused(frame, FRAME_OFFSET, length);
+            forward(connection, length);
+            return;
+        }
+        connection.onRefused(frame, FRAME_OFFSET, length);
+        if (code == RATE_LIMITED)
+        {
+            refuse(connection, code);
+        }
+        else
+        {
             refuseBad(connection, code);
-            return;
         }
-        final int kind = check.kind().ordinal();
-        if (!rates[kind].admits(connection.fullNs[kind], clock.nanoTime()) ||
-            check.isCreate() && !admitCreate(connection))
-        {
-            connection.onRefused(frame, FRAME_OFFSET, length);
-            refuse(connection, RATE_LIMITED);
-            return;
-        }
-        connection.fullNs[kind] = rates[kind].take(connection.fullNs[kind], clock.nanoTime());
-        forward(connection, length);
-    }
-
-    private boolean admitCreate(final Connection connection)
-    {
-        final long nowNs = clock.nanoTime();
-        final boolean isRepeated = connection.repeatsUntilNs - nowNs > 0;
-        connection.repeatsUntilNs = nowNs + ConnectionLimits.REPEAT_NS;
-        return connections.admitCreate(connection.network, isRepeated, nowNs);
     }
 
     private void forward(final Connection connection, final int length)
@@ -191,6 +163,7 @@ final class FrameFilter
         else if (inbound.frame(connection.id, frame, length))
         {
             connection.onAccepted();
+            connection.inputSeq = PlayFrames.inputSeqOr(connection.inputSeq, frame, FRAME_OFFSET);
         }
         else
         {
@@ -249,8 +222,7 @@ final class FrameFilter
     /** True if a paused connection may be resumed. */
     private boolean isReadDue(final Connection connection)
     {
-        return limits.allFrames.admits(connection.allFramesFullNs, clock.nanoTime()) &&
-            limits.receivedBytes.admits(connection.bytesFullNs, clock.nanoTime());
+        return admission.isReadDue(connection, clock.nanoTime());
     }
 
     /** Stops reading above a limit. What was already read may overdraw a bucket; the pause makes up for it. */
@@ -294,8 +266,7 @@ final class FrameFilter
      */
     private void replyToHeartbeat(final Connection connection)
     {
-        connection.heartbeatNs = playerHeartbeat.wrapAndApplyHeader(frame, FRAME_OFFSET, header).clientNs();
-        connection.isHeartbeatPending = true;
+        writer.heartbeats.onReceived(connection, frame, FRAME_OFFSET);
         if (connection.isDrained())
         {
             writer.heartbeat(connection);

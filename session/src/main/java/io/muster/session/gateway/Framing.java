@@ -26,6 +26,24 @@ enum Framing
         }
 
         @Override
+        int lengthOf(final long head)
+        {
+            return (int)(head >>> 16 & 0xFFFF) == SOFH_ENCODING && head >= 0 ? (int)(head >>> 32) - SOFH_LENGTH : -1;
+        }
+
+        @Override
+        int headerBytes(final int length)
+        {
+            return SOFH_LENGTH;
+        }
+
+        @Override
+        int maskOf(final long head, final int length)
+        {
+            return NO_MASK;
+        }
+
+        @Override
         void ping(final Channel channel)
         {
             // There is no such frame. Players over TCP send heartbeats.
@@ -65,6 +83,28 @@ enum Framing
             }
         }
 
+        @Override
+        int lengthOf(final long head)
+        {
+            final int lengthCode = ((int)(head >>> 48) & 0xFF) - MASKED;
+            final boolean isLong = lengthCode == LENGTH_OF_16_BITS;
+            final int length = isLong ? (int)(head >>> 32) & 0xFFFF : lengthCode;
+            final boolean isShortestForm = isLong == length >= LENGTH_OF_16_BITS;
+            return head >>> 56 == FINAL_BINARY && isShortestForm ? length : -1;
+        }
+
+        @Override
+        int headerBytes(final int length)
+        {
+            return length < LENGTH_OF_16_BITS ? SHORT_HEADER_BYTES : HEAD_BYTES;
+        }
+
+        @Override
+        int maskOf(final long head, final int length)
+        {
+            return (int)(length < LENGTH_OF_16_BITS ? head >>> 16 : head);
+        }
+
         /** Browsers reply by themselves, also for a hidden page whose timers they delay. */
         @Override
         void ping(final Channel channel)
@@ -94,7 +134,33 @@ enum Framing
     static final int FINAL_BINARY = 0x82;
     static final int LENGTH_OF_16_BITS = 126;
 
+    /** The first bytes of a frame, which contain the header of any usual frame. */
+    static final int HEAD_BYTES = Long.BYTES;
+
+    private static final int MASKED = 0x80;
+    private static final int SHORT_HEADER_BYTES = 6;
     private static final int CLOSE_STATUS_BASE = 4000;
+
+    /**
+     * Returns the length of a player's message if its frame is usual, whole and within a limit; otherwise -1.
+     *
+     * @param head     the first bytes of the frame, big endian.
+     * @param readable the bytes that have arrived, from the beginning of the frame.
+     */
+    int wholeLength(final long head, final int readable, final int lengthMax)
+    {
+        final int length = lengthOf(head);
+        return length >= 0 && length <= lengthMax && headerBytes(length) + length <= readable ? length : -1;
+    }
+
+    /** Returns the length of a player's message, or a negative number unless its frame is one binary message. */
+    abstract int lengthOf(long head);
+
+    /** Returns the length of the header before a player's message. */
+    abstract int headerBytes(int length);
+
+    /** Returns the mask of a player's message, big endian. */
+    abstract int maskOf(long head, int length);
 
     /** Writes the header for a message of a given length. */
     abstract void putHeader(ByteBuf out, int length);

@@ -15,6 +15,7 @@ import io.muster.session.frame.FrameCapture;
 import io.muster.session.frame.RefusalCounters;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.limit.ConnectionLimits;
+import io.muster.session.loan.SocketLoans;
 import io.muster.session.overload.LoopLateness;
 import io.muster.session.overload.Overload;
 import io.muster.session.ring.EventLoopWaker;
@@ -112,6 +113,9 @@ public final class Gateway implements AutoCloseable
             new DatagramPort(settings.datagrams, settings.lag, settings.advertised.host, counters, errors::codeOf);
         final ConnectionLimits limits = new ConnectionLimits(settings.limits, gatewayCounters.bufferedBytes);
         final IdleConnections idle = new IdleConnections(limits);
+        final SocketLoans<LentConnection> loans = new SocketLoans<>(settings.lendingInputsPerSecond(),
+            () -> new WorkerSockets(settings, limits, new FrameCapture(capture.createRing()), gatewayCounters),
+            counters);
         final OutboundRing[] rings = new OutboundRing[settings.eventLoops];
         final EventLoopWaker[] wakers = new EventLoopWaker[settings.eventLoops];
         for (final EventExecutor eventLoop : eventLoops)
@@ -132,13 +136,13 @@ public final class Gateway implements AutoCloseable
                 writer,
                 rings[index],
                 errors);
-            loop.join(
-                datagrams, new LoopLateness(settings.gatherNs, settings.lateMaxNs, overload, gatewayCounters.lateUs),
+            loop.join(datagrams, loans,
+                new LoopLateness(settings.gatherNs, settings.lateMaxNs, overload, gatewayCounters.lateUs),
                 () -> inbound.wakeAgent(true));
             wakers[index] = loop.wakeUp();
             loops.add(loop);
         }
-        frameRings = new FrameRings(inbound, new OutboundRings(rings, wakers), overload, limits.spare());
+        frameRings = new FrameRings(inbound, new OutboundRings(rings, wakers), overload, limits.spare(), loans);
     }
 
     private GatheringIoHandler addReader(final GatheringIoHandler reader)

@@ -3,6 +3,9 @@ package io.muster.session.gateway;
 import io.muster.codecs.RefusalCode;
 import io.muster.session.datagram.DatagramPort;
 import io.muster.session.frame.BatchClock;
+import io.muster.session.frame.PlayFrames;
+import io.muster.session.loan.LoanTerms;
+import io.muster.session.loan.SocketLoans;
 import io.muster.session.overload.LoopLateness;
 import io.muster.session.ring.EventLoopWaker;
 import io.muster.session.ring.OutboundListener;
@@ -40,6 +43,7 @@ final class GatewayEventLoop implements OutboundListener
     private final GatewayErrorHandler errors;
     private final EventLoopWaker waker;
     private DatagramOffers offers;
+    private LoopLoans loans;
     private LoopLateness lateness;
     private Runnable wakeAgent;
     /** True while connections wait for the writes of the next pass. */
@@ -70,9 +74,14 @@ final class GatewayEventLoop implements OutboundListener
         waker = new EventLoopWaker(eventLoop, () -> errors.attempt(drain));
     }
 
-    /** Adds this loop to the port of datagrams, the watch for an overload and the agent, before any connection. */
-    void join(final DatagramPort port, final LoopLateness newLateness, final Runnable newWakeAgent)
+    /** Adds this loop to the datagrams, the loans, the watch for an overload and the agent, before any connection. */
+    void join(
+        final DatagramPort port,
+        final SocketLoans<LentConnection> allLoans,
+        final LoopLateness newLateness,
+        final Runnable newWakeAgent)
     {
+        loans = new LoopLoans(allLoans, eventLoop, clock, errors);
         wakeAgent = newWakeAgent;
         lateness = newLateness;
         offers = new DatagramOffers(port.addLoop(eventLoop, clock, this::flush), writer, filter);
@@ -215,6 +224,7 @@ final class GatewayEventLoop implements OutboundListener
     /** The channel is closed. */
     void onChannelClosed(final Connection connection)
     {
+        LoopLoans.takeBack(connection);
         connections.onChannelClosed(connection);
         writer.notifyClosed(connection);
         connections.free(connection);
@@ -224,6 +234,7 @@ final class GatewayEventLoop implements OutboundListener
     void onError(final Connection connection, final Throwable cause)
     {
         clock.update();
+        LoopLoans.takeBack(connection);
         final RefusalCode code = errors.codeOf(cause);
         if (code == RefusalCode.NONE || !connection.isOpen)
         {
@@ -262,9 +273,10 @@ final class GatewayEventLoop implements OutboundListener
     @Override
     public void onFrame(final long connectionId, final DirectBuffer buffer, final int offset, final int length)
     {
-        final Connection connection = connections.open(connectionId);
+        final Connection connection = reclaim(connectionId);
         if (connection != null)
         {
+            connection.mark = PlayFrames.markOf(buffer, offset);
             writer.send(connection, buffer, offset, length);
             offers.onSent(connection, buffer, offset);
         }
@@ -273,12 +285,34 @@ final class GatewayEventLoop implements OutboundListener
     @Override
     public void onClose(final long connectionId, final RefusalCode code, final DirectBuffer text)
     {
-        final Connection connection = connections.open(connectionId);
+        final Connection connection = reclaim(connectionId);
         if (connection != null)
         {
             connection.isKnownToAgent = false; // The agent has removed it already.
             writer.close(connection, code, text);
         }
+    }
+
+    @Override
+    public void onLend(final long connectionId, final LoanTerms terms)
+    {
+        final Connection connection = connections.open(connectionId);
+        if (connection != null)
+        {
+            loans.ask(connection, terms);
+        }
+    }
+
+    /** Returns an open connection that is not lent, or null if it is closed. */
+    private Connection reclaim(final long connectionId)
+    {
+        final Connection connection = connections.open(connectionId);
+        if (connection == null || connection.lent == null)
+        {
+            return connection;
+        }
+        LoopLoans.takeBack(connection);
+        return connections.open(connectionId);
     }
 
     private void expectSweep()
@@ -304,6 +338,10 @@ final class GatewayEventLoop implements OutboundListener
 
     private void sweep(final Connection connection)
     {
+        if (!loans.takeBackIfOver(connection))
+        {
+            return;
+        }
         if (connection.isClosing || connection.isClosed)
         {
             writer.notifyClosed(connection);
@@ -332,6 +370,7 @@ final class GatewayEventLoop implements OutboundListener
         isBehind = false;
         flush();
         clock.endBatch();
+        loans.offerAsked();
         if (drained == DRAIN_MAX)
         {
             waker.wake(); // Reads from sockets in between.

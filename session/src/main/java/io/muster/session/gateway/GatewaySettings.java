@@ -133,6 +133,13 @@ public final class GatewaySettings
         return connectionsMax + REFUSED_CONNECTIONS_MAX;
     }
 
+    /** Returns the rate of inputs from which sockets are lent: that at which an event loop begins to gather reads. */
+    long lendingInputsPerSecond()
+    {
+        return gatherNs == 0 || lag.isEnabled() ? Long.MAX_VALUE :
+            GatheringIoHandler.EAGER_READS * TimeUnit.SECONDS.toNanos(1) / gatherNs;
+    }
+
     /** Returns the number of steps of a check of all connections, which takes at most a quarter of a heartbeat. */
     int sweepSteps(final int stepMs)
     {

@@ -25,6 +25,12 @@ final class TcpMessageHandler extends ChannelInboundHandlerAdapter
         this.frameBytesMax = frameBytesMax;
     }
 
+    /** True unless the handler has a part of a message. */
+    boolean isBetweenMessages()
+    {
+        return partial == null;
+    }
+
     @Override
     public void channelActive(final ChannelHandlerContext context)
     {

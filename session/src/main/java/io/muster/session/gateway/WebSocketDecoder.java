@@ -17,10 +17,6 @@ import java.util.List;
  */
 final class WebSocketDecoder extends WebSocket13FrameDecoder
 {
-    private static final int MASKED = 0x80;
-    private static final int SHORT_HEADER_BYTES = 6;
-    private static final int LONG_HEADER_BYTES = 8;
-
     private final GatewayEventLoop loop;
     private final Connection connection;
     private final int frameBytesMax;
@@ -46,6 +42,12 @@ final class WebSocketDecoder extends WebSocket13FrameDecoder
     int bufferedBytes()
     {
         return internalBuffer().capacity();
+    }
+
+    /** True unless the decoder has a part of a frame or of a message. */
+    boolean isBetweenMessages()
+    {
+        return isBetweenFrames && !isFragmented && actualReadableBytes() == 0;
     }
 
     @Override
@@ -102,27 +104,22 @@ final class WebSocketDecoder extends WebSocket13FrameDecoder
     /** Returns false, and reads nothing, unless a whole valid binary message is next. */
     private boolean readWholeMessage(final ByteBuf in)
     {
-        if (in.readableBytes() < LONG_HEADER_BYTES)
+        if (in.readableBytes() < Framing.HEAD_BYTES)
         {
             return false;
         }
 
-        final int start = in.readerIndex();
-        final long header = in.getLong(start);
-        final int lengthCode = ((int)(header >>> 48) & 0xFF) - MASKED;
-        final boolean isLong = lengthCode == Framing.LENGTH_OF_16_BITS;
-        final int length = isLong ? (int)(header >>> 32) & 0xFFFF : lengthCode;
-        final int headerBytes = isLong ? LONG_HEADER_BYTES : SHORT_HEADER_BYTES;
-        final boolean isShortestForm = isLong == length >= Framing.LENGTH_OF_16_BITS;
-        if (header >>> 56 != Framing.FINAL_BINARY || lengthCode < 0 || !isShortestForm || length > frameBytesMax ||
-            headerBytes + length > in.readableBytes())
+        final long head = in.getLong(in.readerIndex());
+        final int length = Framing.WEB_SOCKET.wholeLength(head, in.readableBytes(), frameBytesMax);
+        if (length < 0)
         {
             return false;
         }
 
-        in.skipBytes(headerBytes + length);
+        final int start = in.readerIndex() + Framing.WEB_SOCKET.headerBytes(length);
+        in.readerIndex(start + length);
         loop.onFrame(connection);
-        loop.onMessage(connection, in, start + headerBytes, length, (int)(isLong ? header : header >>> 16));
+        loop.onMessage(connection, in, start, length, Framing.WEB_SOCKET.maskOf(head, length));
         return true;
     }
 }

@@ -2,6 +2,7 @@ package io.muster.session.player;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.node.playername.CheckedName;
+import io.muster.session.frame.PlayFrames;
 import io.muster.session.frame.RefusalPublisher;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -12,7 +13,7 @@ import java.util.Arrays;
  * The state of a connection and its user in the session agent. The object is created once for each slot and reused.
  * {@link Players} indexes it, and alone changes its ids.
  */
-public final class Player
+public final class Player implements PlayFrames.SeatNumbers
 {
     public final EventAckState ack = new EventAckState();
     public final Seat seat = new Seat();
@@ -82,6 +83,24 @@ public final class Player
         return connectionId;
     }
 
+    @Override
+    public long instanceId()
+    {
+        return seat.instanceId;
+    }
+
+    @Override
+    public int attachment()
+    {
+        return seat.attachment;
+    }
+
+    @Override
+    public long seatEventSeq()
+    {
+        return seat.eventSeq;
+    }
+
     /** Returns the number of requests without a reply of the master. */
     public int requests()
     {
@@ -95,6 +114,7 @@ public final class Player
     }
 
     /** Returns the user that is reached through this connection, or 0. */
+    @Override
     public long userId()
     {
         return userId;

@@ -9,21 +9,18 @@ import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.MoveToNodeEncoder;
 import io.muster.codecs.NearerNodeEncoder;
-import io.muster.codecs.OutputEncoder;
 import io.muster.codecs.RecordsFoundDecoder;
 import io.muster.codecs.RecordsReader;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAttachedDecoder;
-import io.muster.codecs.SeatOutputDecoder;
-import io.muster.codecs.SeatStateDecoder;
-import io.muster.codecs.StateEncoder;
-import io.muster.codecs.TickOutputsDecoder.DeliveriesDecoder;
 import io.muster.codecs.UserDescribedEncoder;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserFoundDecoder;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.WelcomeEncoder;
 import io.muster.codecs.world.LoginIds;
+import io.muster.node.play.Delivery;
+import io.muster.session.frame.PlayFrames;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.ring.OutboundRings;
 import org.agrona.DirectBuffer;
@@ -58,8 +55,7 @@ public final class PlayerPublisher
     private final FoundEncoder found = new FoundEncoder();
     private final RecordsReader records = new RecordsReader();
     private final UserDescribedEncoder userDescribed = new UserDescribedEncoder();
-    private final OutputEncoder output = new OutputEncoder();
-    private final StateEncoder state = new StateEncoder();
+    private final PlayFrames playFrames = new PlayFrames();
     private final AttachedEncoder attached = new AttachedEncoder();
     private final MoveToNodeEncoder moveToNode = new MoveToNodeEncoder();
     private final NearerNodeEncoder nearerNode = new NearerNodeEncoder();
@@ -276,81 +272,24 @@ public final class PlayerPublisher
         }
     }
 
-    /** Forwards an output of the game. Drops it if the ring is full. */
-    public void output(final Player player, final SeatOutputDecoder packet)
+    /** Forwards an output or a state. Drops it if the ring is nearly full, since the game node sends it again. */
+    public void deliver(final Player player, final Delivery delivery)
     {
-        final int payloadLength = packet.payloadLength();
-        final int index = claimForPlay(
-            player, OutputEncoder.BLOCK_LENGTH + OutputEncoder.payloadHeaderLength(), payloadLength);
+        final boolean isSendable = player.closeCode == RefusalCode.NONE && delivery.length <= PAYLOAD_BYTES_MAX;
+        final int index = isSendable ? outbound.claimDroppable(player.connectionId, PlayFrames.lengthOf(delivery)) : 0;
         if (index == 0)
         {
+            outputsDropped.increment();
             return;
         }
-        output.wrapAndApplyHeader(outbound.buffer(), index, header)
-            .instanceId(packet.instanceId())
-            .outputSeq(packet.outputSeq())
-            .ackedInputSeq(packet.ackedInputSeq())
-            .tick(packet.tick())
-            .putPayload(packet.buffer(), packet.limit() + SeatOutputDecoder.payloadHeaderLength(), payloadLength);
+        playFrames.encode(player.seat.instanceId, delivery, outbound.buffer(), index);
         outbound.commit();
     }
 
-    /** Forwards the newest value of a state. Drops it if the ring is full. */
-    public void state(final Player player, final SeatStateDecoder packet)
+    /** Asks the event loop to offer the player's socket to the worker of its instance. */
+    public void lend(final Player player)
     {
-        final int payloadLength = packet.payloadLength();
-        final int index = claimForPlay(
-            player, StateEncoder.BLOCK_LENGTH + StateEncoder.payloadHeaderLength(), payloadLength);
-        if (index == 0)
-        {
-            return;
-        }
-        state.wrapAndApplyHeader(outbound.buffer(), index, header)
-            .instanceId(packet.instanceId())
-            .stateSeq(packet.stateSeq())
-            .previousStateSeq(packet.previousStateSeq())
-            .ackedInputSeq(packet.ackedInputSeq())
-            .tick(packet.tick())
-            .key(packet.key())
-            .putPayload(packet.buffer(), packet.limit() + SeatStateDecoder.payloadHeaderLength(), payloadLength);
-        outbound.commit();
-    }
-
-    /** Forwards an output of a tick. Drops it if the ring is full. */
-    public void output(final Player player, final DeliveriesDecoder delivery, final DirectBuffer payloads)
-    {
-        final int length = delivery.payloadLength();
-        final int index =
-            claimForPlay(player, OutputEncoder.BLOCK_LENGTH + OutputEncoder.payloadHeaderLength(), length);
-        if (index > 0)
-        {
-            output.wrapAndApplyHeader(outbound.buffer(), index, header)
-                .instanceId(player.seat.instanceId)
-                .outputSeq(delivery.seq())
-                .ackedInputSeq(delivery.ackedInputSeq())
-                .tick(delivery.tick())
-                .putPayload(payloads, delivery.payloadOffset(), length);
-            outbound.commit();
-        }
-    }
-
-    /** Forwards a state of a tick. Drops it if the ring is full. */
-    public void state(final Player player, final DeliveriesDecoder delivery, final DirectBuffer payloads)
-    {
-        final int length = delivery.payloadLength();
-        final int index = claimForPlay(player, StateEncoder.BLOCK_LENGTH + StateEncoder.payloadHeaderLength(), length);
-        if (index > 0)
-        {
-            state.wrapAndApplyHeader(outbound.buffer(), index, header)
-                .instanceId(player.seat.instanceId)
-                .stateSeq(delivery.seq())
-                .previousStateSeq(delivery.previousStateSeq())
-                .ackedInputSeq(delivery.ackedInputSeq())
-                .tick(delivery.tick())
-                .key(delivery.key())
-                .putPayload(payloads, delivery.payloadOffset(), length);
-            outbound.commit();
-        }
+        outbound.lend(player.connectionId, player);
     }
 
     /** Sends Attached: the game node accepts inputs. */
@@ -421,19 +360,6 @@ public final class PlayerPublisher
                 .queryId(queryId);
             outbound.commit();
         }
-    }
-
-    /** Claims space for a message that the game node sends again if it is lost. Returns 0 if it is dropped. */
-    private int claimForPlay(final Player player, final int blockLength, final int payloadLength)
-    {
-        final boolean isSendable = player.closeCode == RefusalCode.NONE && payloadLength <= PAYLOAD_BYTES_MAX;
-        final int index = isSendable ?
-            outbound.claimDroppable(player.connectionId, ENCODED_LENGTH + blockLength + payloadLength) : 0;
-        if (index == 0)
-        {
-            outputsDropped.increment();
-        }
-        return index;
     }
 
     /**

@@ -21,7 +21,12 @@ public final class Seat
     public int frontNodeId;
     /** The packets since the game node was chosen, up to the highest value; negative after the front node is named. */
     public short packets;
-    /** The last output that the player has acknowledged. */
+    /** The first of the latest ticks with a delivery: its time, and the ticks and inputs since then. */
+    public long firstTickNs;
+    public int busyTicks;
+    public int busyInputs;
+    public long lastTick;
+    /** The last output that the player has acknowledged. A lent socket passes later acknowledgements. */
     public long ackedOutputSeq;
     /** The highest input that was forwarded, or that the player has named in Leave or Logout. */
     public long inputSeq;

@@ -1,6 +1,7 @@
 package io.muster.session.ring;
 
 import io.muster.session.limit.SpareConnections;
+import io.muster.session.loan.SocketLoans;
 import io.muster.session.overload.Overload;
 
 /**
@@ -10,16 +11,18 @@ import io.muster.session.overload.Overload;
  * @param outbound messages to players.
  * @param overload of the event loops.
  * @param spare    connections that the event loops accept above their limit.
+ * @param loans    of sockets to the workers of this process.
  */
-public record FrameRings(InboundRing inbound, OutboundRings outbound, Overload overload, SpareConnections spare)
+public record FrameRings(
+    InboundRing inbound, OutboundRings outbound, Overload overload, SpareConnections spare, SocketLoans<?> loans)
 {
     private static final int INBOUND_BYTES = 1 << 18;
     private static final int OUTBOUND_BYTES = 1 << 20;
 
-    /** Creates the rings of event loops that are never late. */
+    /** Creates the rings of event loops that are never late, and lend no sockets. */
     public FrameRings(final InboundRing inbound, final OutboundRings outbound)
     {
-        this(inbound, outbound, new Overload(false), new SpareConnections());
+        this(inbound, outbound, new Overload(false), new SpareConnections(), SocketLoans.none());
     }
 
     /**

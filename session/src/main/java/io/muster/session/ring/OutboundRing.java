@@ -1,6 +1,7 @@
 package io.muster.session.ring;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.session.loan.LoanTerms;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.MessageHandler;
@@ -19,6 +20,8 @@ public final class OutboundRing
     static final int FRAME = 1;
     /** A connection to be closed: connection id, then the code, then the text. */
     static final int CLOSE = 2;
+    /** A socket to be lent: connection id, then the {@link LoanTerms}. */
+    static final int LEND = 3;
 
     /** Offset of the message or the code, after the connection id. */
     private static final int BODY_OFFSET = Long.BYTES;
@@ -98,6 +101,10 @@ public final class OutboundRing
         if (type == FRAME)
         {
             listener.onFrame(connectionId, buffer, body, length - BODY_OFFSET);
+        }
+        else if (type == LEND)
+        {
+            listener.onLend(connectionId, LoanTerms.read(buffer, body));
         }
         else
         {

@@ -1,6 +1,8 @@
 package io.muster.session.ring;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.session.frame.PlayFrames;
+import io.muster.session.loan.LoanTerms;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -90,6 +92,17 @@ public final class OutboundRings
         buffer().putBytes(index + Integer.BYTES, text, 0, text.capacity());
         commit();
         return true;
+    }
+
+    /** Asks the event loop to lend a socket after all earlier messages, unless its ring is full. */
+    public void lend(final long connectionId, final PlayFrames.SeatNumbers seat)
+    {
+        final int index = claim(OutboundRing.LEND, connectionId, LoanTerms.BYTES);
+        if (index > 0)
+        {
+            LoanTerms.write(seat, buffer(), index);
+            commit();
+        }
     }
 
     /** Wakes the event loops whose rings were written. Called once a cycle. */

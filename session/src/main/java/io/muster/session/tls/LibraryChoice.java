@@ -48,7 +48,7 @@ public final class LibraryChoice extends ByteToMessageDecoder
         {
             final SslContext chosen =
                 contexts.boring != null && isUsual(in.slice(body, length)) ? contexts.boring : contexts.jdk;
-            context.pipeline().replace(this, null, chosen.newHandler(context.alloc(), handshakes));
+            context.pipeline().replace(this, null, new TlsHandler(chosen.newEngine(context.alloc()), handshakes));
         }
     }
 

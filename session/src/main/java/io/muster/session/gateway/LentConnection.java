@@ -1,0 +1,90 @@
+package io.muster.session.gateway;
+
+import io.muster.session.loan.Loan;
+import io.muster.session.tls.TlsHandler;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+
+import javax.net.ssl.SSLEngine;
+import java.nio.channels.SocketChannel;
+import java.util.function.Consumer;
+
+/**
+ * A connection during one loan, with the bytes that its worker leaves to the event loop. The lock of the {@link Loan}
+ * passes this object between the two threads.
+ */
+final class LentConnection
+{
+    final Connection connection;
+    final SocketChannel socket;
+    /** Null without TLS. */
+    final SSLEngine tls;
+    /** Lets the event loop take the connection back. Any thread may call it. */
+    final Consumer<LentConnection> onGivenBack;
+    Loan<LentConnection> loan;
+
+    /** Frames that the worker has not handled, and records that it has not decrypted; or null. */
+    ByteBuf unread;
+    ByteBuf undecrypted;
+    /** Bytes that the socket has not accepted; or null. */
+    ByteBuf unwritten;
+    /** True if TLS has failed, so that the connection must be closed. */
+    boolean isBroken;
+
+    LentConnection(final Connection connection, final Consumer<LentConnection> onGivenBack)
+    {
+        this.connection = connection;
+        this.onGivenBack = onGivenBack;
+        socket = connection.socket();
+        final TlsHandler handler = connection.channel.pipeline().get(TlsHandler.class);
+        tls = handler == null ? null : handler.engine();
+    }
+
+    /** True if the pipeline has no bytes of a connection in either direction, so that a worker can continue. */
+    static boolean isAtRest(final Connection connection)
+    {
+        if (connection.isPaused || connection.isClosing || connection.isClosed || connection.hasOutgoing() ||
+            !connection.isDrained() || connection.datagrams != null && connection.datagrams.isAccepted())
+        {
+            return false;
+        }
+        final ChannelPipeline pipeline = connection.channel.pipeline();
+        final TlsHandler tls = pipeline.get(TlsHandler.class);
+        return (tls == null || tls.isBetweenRecords()) && (connection.framing == Framing.TCP ?
+            pipeline.get(TcpMessageHandler.class).isBetweenMessages() :
+            pipeline.get(WebSocketDecoder.class).isBetweenMessages());
+    }
+
+    /** Passes the rest to the pipeline, behind the handler that charges reads. Called by the event loop. */
+    void resume()
+    {
+        if (!connection.channel.isActive())
+        {
+            return;
+        }
+        final ChannelPipeline pipeline = connection.channel.pipeline();
+        final ChannelHandlerContext meter = pipeline.firstContext();
+        connection.channel.config().setAutoRead(true);
+        if (unwritten != null)
+        {
+            connection.writeRest(meter, unwritten);
+        }
+        if (unread != null)
+        {
+            (tls == null ? meter : pipeline.context(TlsHandler.class)).fireChannelRead(unread);
+        }
+        if (undecrypted != null)
+        {
+            meter.fireChannelRead(undecrypted);
+        }
+        if (unread != null || undecrypted != null)
+        {
+            meter.fireChannelReadComplete();
+        }
+        if (isBroken)
+        {
+            connection.channel.close();
+        }
+    }
+}

@@ -1,0 +1,268 @@
+package io.muster.session.gateway;
+
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.PlayerHeartbeatDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.session.frame.FrameCapture;
+import io.muster.session.frame.PlayFrames;
+import io.muster.session.limit.ConnectionLimits;
+import io.muster.session.loan.SocketAccess;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.concurrent.TimeUnit;
+
+import static io.muster.session.ring.InboundRing.FRAME_OFFSET;
+
+/**
+ * Reads and writes lent connections past Netty's pipeline, with the checks, limits, framing and capture of an event
+ * loop. Owned by the thread of one worker. Allocates only for the rest at the end of a loan, apart from TLS.
+ */
+final class WorkerSockets implements SocketAccess<LentConnection>
+{
+    /** The inputs of a tick are far shorter. A longer backlog ends inside a frame, and so ends the loan. */
+    private static final int READ_BYTES = 8 * 1024;
+    /** One record of TLS. */
+    private static final int WRITE_BYTES = 16 * 1024;
+    /** Holds a record in either form, with the room that an engine demands. */
+    private static final int RECORD_BYTES = 40 * 1024;
+    private static final long SILENCE_NS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final ByteBuffer received = ByteBuffer.allocateDirect(READ_BYTES);
+    private final ByteBuffer record;
+    private final UnsafeBuffer plain;
+    private final ByteBuffer outgoing = ByteBuffer.allocateDirect(WRITE_BYTES);
+    private final ByteBuf framed = Unpooled.wrappedBuffer(outgoing).clear();
+    private final UnsafeBuffer framedBytes = new UnsafeBuffer(outgoing);
+    private final Heartbeats heartbeats = new Heartbeats();
+    private final FrameAdmission admission;
+    private final FrameCapture capture;
+    private final GatewayCounters counters;
+    private final int frameBytesMax;
+    private final long silenceNsMax;
+    private long readNs;
+    private int framesReceived;
+    private int framesSent;
+    private int bytesSent;
+
+    WorkerSockets(
+        final GatewaySettings settings,
+        final ConnectionLimits limits,
+        final FrameCapture capture,
+        final GatewayCounters counters)
+    {
+        record = settings.tlsCertFile == null ? null : ByteBuffer.allocateDirect(RECORD_BYTES);
+        plain = new UnsafeBuffer(record == null ? received : record);
+        admission = new FrameAdmission(settings, limits);
+        this.capture = capture;
+        this.counters = counters;
+        frameBytesMax = settings.frameBytesMax;
+        silenceNsMax = Math.min(SILENCE_NS_MAX, settings.heartbeatIntervalNs);
+    }
+
+    @Override
+    public boolean read(final LentConnection lent, final long instanceId, final MessageHandler frames, final long nowNs)
+    {
+        final Connection connection = lent.connection;
+        readNs = nowNs;
+        // The event loop pauses a connection above its limits, and keeps a silent one alive.
+        if (!admission.isReadDue(connection, nowNs) ||
+            Math.max(nowNs - connection.receivedNs, nowNs - connection.sentNs) > silenceNsMax)
+        {
+            return false;
+        }
+        final int bytes = receive(lent);
+        if (bytes <= 0)
+        {
+            return bytes == 0;
+        }
+        admission.chargeRead(connection, bytes, nowNs);
+        final boolean isDecrypted = lent.tls == null || decrypt(lent, bytes);
+        final int end = lent.tls == null ? bytes : record.position();
+        final int handled = handle(connection, instanceId, frames, end);
+        if (handled < end)
+        {
+            lent.unread = copyOf(plain.byteBuffer().limit(end).position(handled));
+        }
+        final boolean isReplied = !connection.isHeartbeatPending ||
+            append(lent, heartbeats.next(connection), Heartbeats.BYTES) && write(lent);
+        return isDecrypted && handled == end && isReplied;
+    }
+
+    /** Returns -1 at the end of the stream or after an error. The next read of the event loop finds that too. */
+    private int receive(final LentConnection lent)
+    {
+        try
+        {
+            return lent.socket.read(received.clear());
+        }
+        catch (final IOException ex)
+        {
+            return -1;
+        }
+    }
+
+    /** Decrypts to {@link #record}. Returns false if the event loop must continue. */
+    private boolean decrypt(final LentConnection lent, final int bytes)
+    {
+        received.limit(bytes).position(0);
+        record.clear();
+        try
+        {
+            while (received.hasRemaining())
+            {
+                final SSLEngineResult result = lent.tls.unwrap(received, record);
+                if (result.getStatus() != SSLEngineResult.Status.OK || result.bytesConsumed() == 0 ||
+                    result.getHandshakeStatus() != SSLEngineResult.HandshakeStatus.NOT_HANDSHAKING)
+                {
+                    lent.undecrypted = copyOf(received);
+                    return false;
+                }
+            }
+            return true;
+        }
+        catch (final SSLException ex)
+        {
+            lent.isBroken = true;
+            return false;
+        }
+    }
+
+    /** Returns the offset of the first frame that is left to the event loop. */
+    private int handle(final Connection connection, final long instanceId, final MessageHandler frames, final int end)
+    {
+        final Framing framing = connection.framing;
+        int at = 0;
+        while (end - at >= Framing.HEAD_BYTES)
+        {
+            final long head = plain.getLong(at, ByteOrder.BIG_ENDIAN);
+            final int length = framing.wholeLength(head, end - at, frameBytesMax);
+            if (length < MessageHeaderDecoder.ENCODED_LENGTH)
+            {
+                break;
+            }
+            final int start = at + framing.headerBytes(length);
+            plain.getBytes(start, admission.frameBytes, FRAME_OFFSET, length);
+            admission.unmask(length, framing.maskOf(head, length));
+            if (!accept(connection, instanceId, frames, length))
+            {
+                break;
+            }
+            at = start + length;
+        }
+        return at;
+    }
+
+    /** Returns false, and changes nothing, for a message that the event loop must forward or refuse. */
+    private boolean accept(
+        final Connection connection, final long instanceId, final MessageHandler frames, final int length)
+    {
+        final UnsafeBuffer frame = admission.frame;
+        final boolean isHeartbeat = FrameSchema.templateId(frame, FRAME_OFFSET) == PlayerHeartbeatDecoder.TEMPLATE_ID;
+        if (!isHeartbeat && !PlayFrames.isFor(instanceId, frame, FRAME_OFFSET, length) ||
+            admission.isOutdated(length) || admission.admit(connection, length, readNs) != RefusalCode.NONE)
+        {
+            return false;
+        }
+        admission.chargeFrame(connection, readNs);
+        framesReceived++;
+        capture.onReceived(connection.id, connection.userId(), frame, FRAME_OFFSET, length);
+        capture.onAccepted();
+        if (isHeartbeat)
+        {
+            heartbeats.onReceived(connection, frame, FRAME_OFFSET);
+        }
+        else
+        {
+            frames.onMessage(0, frame, FRAME_OFFSET, length);
+        }
+        return true;
+    }
+
+    @Override
+    public boolean append(final LentConnection lent, final DirectBuffer frame, final int length)
+    {
+        if (framed.writableBytes() < Framing.HEAD_BYTES + length && !write(lent))
+        {
+            return false;
+        }
+        final Connection connection = lent.connection;
+        connection.framing.putHeader(framed, length);
+        framedBytes.putBytes(framed.writerIndex(), frame, 0, length);
+        framed.writerIndex(framed.writerIndex() + length);
+        connection.sentNs = readNs;
+        capture.onSent(connection.id, connection.userId(), frame, 0, length);
+        framesSent++;
+        bytesSent += length;
+        return true;
+    }
+
+    @Override
+    public boolean write(final LentConnection lent)
+    {
+        outgoing.limit(framed.writerIndex()).position(0);
+        framed.clear();
+        final ByteBuffer bytes = lent.tls == null ? outgoing : encrypt(lent);
+        try
+        {
+            lent.socket.write(bytes);
+        }
+        catch (final IOException ex)
+        {
+            // Netty reports the error when it writes the rest.
+        }
+        lent.unwritten = bytes.hasRemaining() ? copyOf(bytes) : null;
+        outgoing.clear();
+        return lent.unwritten == null && !lent.isBroken;
+    }
+
+    /** The engine may put a record of its own first, such as the reply to a change of keys. */
+    private ByteBuffer encrypt(final LentConnection lent)
+    {
+        record.clear();
+        try
+        {
+            while (outgoing.hasRemaining() && !lent.isBroken)
+            {
+                lent.isBroken = lent.tls.wrap(outgoing, record).bytesProduced() == 0;
+            }
+        }
+        catch (final SSLException ex)
+        {
+            lent.isBroken = true;
+        }
+        return record.flip();
+    }
+
+    private static ByteBuf copyOf(final ByteBuffer rest)
+    {
+        return Unpooled.buffer(rest.remaining()).writeBytes(rest);
+    }
+
+    @Override
+    public void endBatch()
+    {
+        capture.beginBatch();
+        counters.framesReceived.getAndAdd(framesReceived);
+        counters.framesSent.getAndAdd(framesSent);
+        counters.bytesSent.getAndAdd(bytesSent);
+        framesReceived = 0;
+        framesSent = 0;
+        bytesSent = 0;
+    }
+
+    @Override
+    public void onGivenBack(final LentConnection lent)
+    {
+        lent.onGivenBack.accept(lent);
+    }
+}
