@@ -1,21 +1,23 @@
 package io.muster.benchmarks.play;
 
-import io.muster.benchmarks.CompilerTime;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.operations.progress.ProgressLine;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
 
-/** One run on one server: opens the rooms, warms up, measures, and waits for the last inputs. */
+/**
+ * The players of one server, on a thread of their own. That thread owns the client and the counts until it has ended.
+ * One other thread calls the methods.
+ */
 final class ArenaLoad
 {
     static final int SEATS = 16;
@@ -25,74 +27,150 @@ final class ArenaLoad
 
     /** The players sleep between their cycles, so that a server does not pay for waking them with each output. */
     private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long ROUND_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long WARM_UP_NS_MAX = TimeUnit.SECONDS.toNanos(120);
-    private static final double COMPILER_CORES_MAX = 0.02;
 
-    private final ArenaClient client;
-    private final ProgressLine progress;
-    private final PacketCounts counts = new PacketCounts();
-    private final ArenaPlayer[] players;
-    private final long startNs = System.nanoTime();
-    private long inputsDue;
-
-    ArenaLoad(final ArenaClient client, final int playerCount, final ProgressLine progress)
+    private enum Phase
     {
+        WARMING_UP, MEASURING, DRAINING, ABORTED
+    }
+
+    final PacketCounts counts = new PacketCounts();
+
+    private final PlayServer server;
+    private final ArenaClient client;
+    private final ArenaPlayer[] players;
+    private final CompletableFuture<Void> end = new CompletableFuture<>();
+    private Thread thread;
+    private long startNs;
+    private long inputsDue;
+    private volatile Phase phase = Phase.WARMING_UP;
+    private volatile boolean hasOpenedRooms;
+    private volatile long packets;
+
+    ArenaLoad(final PlayServer server, final ArenaClient client, final int playerCount)
+    {
+        this.server = server;
         this.client = client;
-        this.progress = progress;
         players = new ArenaPlayer[playerCount];
         Arrays.setAll(players, (i) -> new ArenaPlayer(counts));
     }
 
-    /** @param servers the processes whose processor time is measured. */
-    PlayMeasurement run(final PlayOptions options, final List<ProcessHandle> servers)
-        throws IOException
+    /** @param rampNs the time over which the rooms open. */
+    void start(final long rampNs)
     {
-        final long warmUpNs = TimeUnit.SECONDS.toNanos(options.warmUpSeconds());
-        final long rampNs = Math.min(ROUND_NS, warmUpNs / 2);
-        openRooms(rampNs);
-        play("warming up, seconds", warmUpNs - rampNs);
-
-        if (options.isUntilCompiled())
+        thread = Thread.ofPlatform().name("players-" + server).daemon().start(() ->
         {
-            playUntilCompiled(servers);
+            try
+            {
+                play(rampNs);
+                end.complete(null);
+            }
+            catch (final IOException | RuntimeException | Error ex)
+            {
+                end.completeExceptionally(ex);
+            }
+        });
+    }
+
+    boolean hasOpenedRooms()
+    {
+        return hasOpenedRooms;
+    }
+
+    void endWarmUp()
+    {
+        phase = Phase.MEASURING;
+    }
+
+    /** Returns the packets since the end of the warm-up. */
+    long packets()
+    {
+        return packets;
+    }
+
+    long processorNs()
+    {
+        return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
+    }
+
+    /** Stops the inputs. The thread ends when the outputs have shown the last ones. */
+    void drain()
+    {
+        phase = Phase.DRAINING;
+    }
+
+    void awaitEnd()
+    {
+        end.exceptionally((failure) -> null).join();
+        throwIfFailed();
+    }
+
+    /** Ends the thread, without waiting for pending inputs. */
+    void abort()
+    {
+        phase = Phase.ABORTED;
+        if (thread != null)
+        {
+            end.exceptionally((failure) -> null).join();
         }
-        final double warmUpSeconds = (System.nanoTime() - startNs) / 1e9;
+    }
+
+    void throwIfFailed()
+    {
+        if (end.isCompletedExceptionally())
+        {
+            final Throwable failure = end.exceptionNow();
+            throw failure instanceof final CodedException coded ?
+                coded.error().exception(coded.getMessage().split(" ", 2)[1] + " (on " + server + ")", coded) :
+                ErrorCode.LOAD_ENDED.exception("the players of " + server + " failed: " + failure, failure);
+        }
+    }
+
+    private void play(final long rampNs) throws IOException
+    {
+        startNs = System.nanoTime();
+        openRooms(rampNs);
+        hasOpenedRooms = true;
+        while (phase == Phase.WARMING_UP)
+        {
+            cycle();
+        }
         counts.endWarmUp();
-        final Map<ProcessHandle, Double> cores = new HashMap<>();
-        servers.forEach((server) -> cores.put(server, processorNs(server)));
-        cores.put(ProcessHandle.current(), processorNs(ProcessHandle.current()));
-        final long compiledNs = compilerNs(servers);
-        final long beginNs = System.nanoTime();
-        play("measuring, seconds", TimeUnit.SECONDS.toNanos(options.seconds()));
-        final long elapsedNs = System.nanoTime() - beginNs;
-        cores.replaceAll((process, beforeNs) -> (processorNs(process) - beforeNs) / elapsedNs);
-        final double compilerCores = Math.max(0, compilerNs(servers) - compiledNs) / (double)elapsedNs;
+        while (phase == Phase.MEASURING)
+        {
+            cycle();
+            packets = counts.inputs + counts.outputs;
+        }
         if (counts.inputs == 0)
         {
-            throw new CodedException(ErrorCode.LOAD_ENDED, "the server applied no input; try a longer --warm-up");
+            throw ErrorCode.LOAD_ENDED.exception("the server applied no input; try a longer --warm-up");
         }
-        final double packetsPerSecond = (counts.inputs + counts.outputs) * 1e9 / elapsedNs;
-        final double bytesPerOutput = counts.outputBytes / (double)counts.outputs;
-
-        drain();
-        return new PlayMeasurement(cores, packetsPerSecond, bytesPerOutput, counts.latencyNs, counts.inputsLost,
-            counts.inputsLate, warmUpSeconds, compilerCores);
+        final long endNs = System.nanoTime() + DRAIN_NS;
+        while (phase == Phase.DRAINING && pending() > 0 && System.nanoTime() - endNs < 0)
+        {
+            LockSupport.parkNanos(SLEEP_NS);
+            client.poll(System.nanoTime());
+        }
+        counts.inputsLate += pending();
     }
 
     /**
      * Spreads the rooms over a time, so that neither their ticks nor the ends of their rounds coincide. Players move in
-     * the order of their numbers, so the inputs of each room are spread over a tick too.
+     * the order of their numbers, so the inputs of each room are spread over a tick too. Each server has other phases,
+     * or the same room would tick on all servers at once.
      */
     private void openRooms(final long rampNs) throws IOException
     {
         final int rooms = (players.length + SEATS - 1) / SEATS;
-        final Random phases = new Random(1);
-        for (int room = 0; room < rooms; room++)
+        final RandomGenerator phases = new SplittableRandom(server.ordinal());
+        for (int room = 0; room < rooms && phase != Phase.ABORTED; room++)
         {
-            progress.update("opening rooms", room, rooms);
-            playUntil(startNs + rampNs * room / rooms + phases.nextLong(TICK_NS));
+            final long dueNs = startNs + rampNs * room / rooms + phases.nextLong(TICK_NS);
+            do
+            {
+                cycle();
+            }
+            while (System.nanoTime() - dueNs < 0);
             final List<ArenaPlayer> members = new ArrayList<>();
             for (int i = room; i < players.length; i += rooms)
             {
@@ -102,50 +180,16 @@ final class ArenaLoad
         }
     }
 
-    /** Plays whole rounds, so that the code for their ends runs too. */
-    private void playUntilCompiled(final List<ProcessHandle> servers) throws IOException
-    {
-        long earlierNs = 0;
-        long compiledNs = compilerNs(servers);
-        while (compiledNs - earlierNs > COMPILER_CORES_MAX * ROUND_NS && System.nanoTime() - startNs < WARM_UP_NS_MAX)
-        {
-            play("warming up while the server's compiler is busy, seconds", ROUND_NS);
-            earlierNs = compiledNs;
-            compiledNs = compilerNs(servers);
-        }
-    }
-
-    private static long compilerNs(final List<ProcessHandle> servers)
-    {
-        return servers.stream().mapToLong(CompilerTime::nanosOf).sum();
-    }
-
-    private void play(final String step, final long durationNs) throws IOException
-    {
-        final long beginNs = System.nanoTime();
-        final long seconds = Math.max(1, TimeUnit.NANOSECONDS.toSeconds(durationNs));
-        for (int i = 0; i < seconds; i++)
-        {
-            progress.update(step, i, seconds);
-            playUntil(beginNs + durationNs * (i + 1) / seconds);
-        }
-    }
-
     /** A late input keeps its due time, so that its latency includes the delay. */
-    private void playUntil(final long endNs) throws IOException
+    private void cycle() throws IOException
     {
-        long nowNs;
-        do
+        LockSupport.parkNanos(SLEEP_NS);
+        final long nowNs = System.nanoTime();
+        for (; nowNs - nextDueNs() >= 0; inputsDue++)
         {
-            LockSupport.parkNanos(SLEEP_NS);
-            nowNs = System.nanoTime();
-            for (; nowNs - nextDueNs() >= 0; inputsDue++)
-            {
-                players[(int)(inputsDue % players.length)].move(nextDueNs());
-            }
-            client.poll(nowNs);
+            players[(int)(inputsDue % players.length)].move(nextDueNs());
         }
-        while (nowNs - endNs < 0);
+        client.poll(nowNs);
     }
 
     private long nextDueNs()
@@ -153,25 +197,8 @@ final class ArenaLoad
         return startNs + inputsDue * TICK_NS / players.length;
     }
 
-    private void drain() throws IOException
-    {
-        final long endNs = System.nanoTime() + DRAIN_NS;
-        while (pending() > 0 && System.nanoTime() - endNs < 0)
-        {
-            LockSupport.parkNanos(SLEEP_NS);
-            client.poll(System.nanoTime());
-        }
-        counts.inputsLate += pending();
-    }
-
     private int pending()
     {
         return Arrays.stream(players).mapToInt(ArenaPlayer::pending).sum();
-    }
-
-    static double processorNs(final ProcessHandle process)
-    {
-        return process.info().totalCpuDuration().orElseThrow(() -> new CodedException(ErrorCode.PROCESSOR_TIME_UNKNOWN,
-            "process " + process.pid() + " has ended, or the system does not report its time")).toNanos();
     }
 }

@@ -91,7 +91,7 @@ final class BrowserBenchmark
 
     private static double workNs(final ProcessHandle server)
     {
-        return ArenaLoad.processorNs(server) - CompilerTime.nanosOf(server);
+        return ServerMeter.processorNs(server) - CompilerTime.nanosOf(server);
     }
 
     private void pass(final String step, final int seconds)

@@ -14,14 +14,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static io.muster.node.text.PlainJson.JSON;
 
-/** Installs the arena and the herd for Colyseus in a cache directory, and reserves seats with its matchmaker. */
+/** Installs Colyseus for Node.js or for Bun in a cache directory, and reserves seats with its matchmaker. */
 final class ColyseusServer
 {
-    private static final List<String> PACKAGES = List.of("@colyseus/core@0.18.17", "@colyseus/ws-transport@0.18.4",
-        "@colyseus/schema@5.0.34", "express@5.3.0", "ws@8.23.4");
+    private static final List<String> NODE_PACKAGES = List.of("@colyseus/core@0.18.33", "@colyseus/ws-transport@0.18.4",
+        "@colyseus/schema@5.0.53", "express@5.3.0", "ws@8.23.4");
+    /** The transport for Bun does not exist for Colyseus 0.18. */
+    private static final List<String> BUN_PACKAGES = List.of("bun@1.5.0", "@colyseus/core@0.17.51",
+        "@colyseus/bun-websockets@0.17.11", "@colyseus/schema@4.0.31", "express@5.3.0");
+    private static final String SERVER = "colyseus-server.mjs";
     private static final String ARENA = "colyseus-arena.mjs";
     private static final String HERD = "colyseus-herd.mjs";
     private static final int NODE_VERSION_MIN = 22;
@@ -30,12 +35,26 @@ final class ColyseusServer
 
     private final Path node;
     private final Path folder;
+    private final boolean isOnBun;
 
     /** @param node the program of Node.js: a path, or a name on the PATH. */
-    ColyseusServer(final Path node, final Path folder)
+    ColyseusServer(final Path node, final Path cache)
     {
-        this.node = node.getParent() == null ? node : node.toAbsolutePath();
-        this.folder = folder.toAbsolutePath();
+        this(node.getParent() == null ? node : node.toAbsolutePath(),
+            cache.toAbsolutePath().resolve("colyseus"), false);
+    }
+
+    private ColyseusServer(final Path node, final Path folder, final boolean isOnBun)
+    {
+        this.node = node;
+        this.folder = folder;
+        this.isOnBun = isOnBun;
+    }
+
+    /** Returns Colyseus on Bun, which has a directory of its own. Node.js only installs it. */
+    ColyseusServer onBun()
+    {
+        return new ColyseusServer(node, folder.resolveSibling("colyseus-bun"), true);
     }
 
     /**
@@ -52,25 +71,40 @@ final class ColyseusServer
             throw new IOException(
                 "it needs Node.js " + NODE_VERSION_MIN + " or later, not " + version + "; see --node");
         }
-        final String packages = String.join(" ", PACKAGES);
+        final List<String> names = isOnBun ? BUN_PACKAGES : NODE_PACKAGES;
+        final String packages = String.join(" ", names);
         final Path installed = folder.resolve("installed.txt");
         if (!Files.exists(installed) || !Files.readString(installed).equals(packages))
         {
             final Path npm = node.resolveSibling("npm");
             final List<String> command = new ArrayList<>(List.of(Files.exists(npm) ? npm.toString() : "npm", "install",
                 "--prefix", folder.toString(), "--save-exact", "--legacy-peer-deps", "--ignore-scripts", "--no-audit"));
-            command.addAll(PACKAGES);
+            command.addAll(names);
             run(command);
             Files.writeString(installed, packages);
         }
-        for (final String name : List.of(ARENA, HERD))
+        for (final String name : List.of(SERVER, ARENA, HERD))
         {
             try (InputStream script = ColyseusServer.class.getResourceAsStream(name))
             {
                 Files.write(folder.resolve(name), script.readAllBytes());
             }
         }
-        return "Node.js " + version + " " + packages;
+        return (isOnBun ? "Bun " : "Node.js ") + run(List.of(runtime(), "--version")).strip() + " " + packages;
+    }
+
+    /** npm runs no scripts here, so the program of Bun stays in the package for this platform. */
+    private String runtime() throws IOException
+    {
+        if (!isOnBun)
+        {
+            return node.toString();
+        }
+        try (Stream<Path> platforms = Files.list(folder.resolve("node_modules/@oven")))
+        {
+            return platforms.sorted().findFirst().orElseThrow(() -> new IOException("Bun has no build for this system"))
+                .resolve("bin/bun").toString();
+        }
     }
 
     private String run(final List<String> command) throws IOException
@@ -86,14 +120,14 @@ final class ColyseusServer
         return Files.readString(log);
     }
 
-    ProcessBuilder command()
+    ProcessBuilder command(final BenchCertificate tlsOrNull) throws IOException
     {
-        return builder(List.of(node.toString(), ARENA));
-    }
-
-    ProcessBuilder command(final BenchCertificate tls)
-    {
-        return builder(List.of(node.toString(), ARENA, tls.certFile.toString(), tls.keyFile.toString()));
+        final List<String> command = new ArrayList<>(List.of(runtime(), SERVER, ARENA));
+        if (tlsOrNull != null)
+        {
+            command.addAll(List.of(tlsOrNull.certFile.toString(), tlsOrNull.keyFile.toString()));
+        }
+        return builder(command);
     }
 
     /** Returns the command for the herd, without arguments. Parallel collections would cost more processor time. */
@@ -128,5 +162,11 @@ final class ColyseusServer
             JSON.writeValueAsBytes(Map.of("room", "room-" + room, "seat", seat))).body());
         return URI.create("ws" + address + "/" + reply.path("processId").asText() + "/" +
             reply.path("roomId").asText() + "?sessionId=" + reply.path("sessionId").asText());
+    }
+
+    @Override
+    public String toString()
+    {
+        return isOnBun ? "Colyseus on Bun" : "Colyseus";
     }
 }

@@ -111,7 +111,7 @@ final class LossyBenchmark
             settings.datagrams = hasDatagrams;
             try (ArenaClient client = new MusterArenaClient(settings, PlayServer.SERVE))
             {
-                play(key, title, client);
+                play(key, title, PlayServer.SERVE, client);
             }
             if (hasDatagrams && server.cluster().status(node).orElseThrow().number("datagrams_received_total") == 0)
             {
@@ -124,13 +124,13 @@ final class LossyBenchmark
     {
         progress.printLine("Starting Colyseus ...");
         final LossyLink link = new LossyLink(LOSS);
-        final ProcessBuilder command = colyseus.command().redirectError(ProcessBuilder.Redirect.INHERIT);
+        final ProcessBuilder command = colyseus.command(null).redirectError(ProcessBuilder.Redirect.INHERIT);
         command.environment().put("ARENA_HOST", "0.0.0.0");
         final Process process = command.start();
-        try (link; ArenaClient client =
-            new ReferenceArenaClient(LossyLink.FAR, PlayBenchmark.awaitPort(process), ColyseusServer::reserve, false))
+        try (link; ArenaClient client = new ReferenceArenaClient(
+            LossyLink.FAR, ServerStarter.awaitPort(process), ColyseusServer::reserve, PlayServer.COLYSEUS))
         {
-            play("colyseus", "Colyseus", client);
+            play("colyseus", "Colyseus", PlayServer.COLYSEUS, client);
         }
         finally
         {
@@ -138,13 +138,15 @@ final class LossyBenchmark
         }
     }
 
-    private void play(final String key, final String title, final ArenaClient client) throws IOException
+    private void play(final String key, final String title, final PlayServer server, final ArenaClient client)
     {
-        final PlayMeasurement run = new ArenaLoad(client, players, progress).run(options, List.of());
+        final ServerMeter meter = new ServerMeter(new ArenaLoad(server, client, players), List.of(), List.of());
+        final PlayMeasurement run = new JointRun(List.of(meter), progress).run(options, () -> {}).getFirst();
+        final PacketCounts counts = run.counts();
         rows.add(String.format(Locale.ROOT, "%-24s %8.1f %8.1f %12d", title,
-            put(key + "P50Ms", run.latencyMs(50)), put(key + "P99Ms", run.latencyMs(99)), run.inputsLost()));
-        json.put(key + "InputsLost", run.inputsLost())
-            .put("valid", json.get("valid").asBoolean() && run.inputsLost() + run.inputsLate() == 0);
+            put(key + "P50Ms", run.latencyMs(50)), put(key + "P99Ms", run.latencyMs(99)), counts.inputsLost));
+        json.put(key + "InputsLost", counts.inputsLost)
+            .put("valid", json.get("valid").asBoolean() && counts.inputsLost + counts.inputsLate == 0);
     }
 
     private double put(final String key, final double value)

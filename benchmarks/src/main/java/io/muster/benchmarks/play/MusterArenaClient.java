@@ -48,7 +48,12 @@ final class MusterArenaClient implements ArenaClient
     MusterArenaClient(final ClientSettings settings, final PlayServer server)
     {
         isTyped = server == PlayServer.TYPED;
-        game = isTyped ? "typed-arena" : server == PlayServer.ENDLESS ? EndlessArena.NAME : "arena";
+        game = switch (server.base())
+        {
+            case TYPED -> "typed-arena";
+            case ENDLESS -> EndlessArena.NAME;
+            default -> "arena";
+        };
         settings.inputsMax = 10 * ArenaLoad.RATE; // A whole round: a stall is latency, and no loss.
         client = new Client(settings);
     }

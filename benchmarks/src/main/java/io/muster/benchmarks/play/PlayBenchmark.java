@@ -1,36 +1,19 @@
 package io.muster.benchmarks.play;
 
-import io.muster.benchmarks.GameJarWriter;
-import io.muster.benchmarks.idle.TemporaryServer;
-import io.muster.node.disk.FileTrees;
-import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.operations.local.ClusterPlan;
 import io.muster.operations.local.FrontProcess;
-import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.ProcessKind;
 import io.muster.operations.progress.ProgressLine;
 
-import javax.net.ssl.SSLContext;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Starts a server, plays on it, adds the result to the report, and stops the server. */
+/** Starts the servers, plays on all of them at the same time, checks the runs, and reports them. */
 final class PlayBenchmark
 {
-    private static final int START_TIMEOUT_S = 60;
-    /** All servers must carry the same players, so Muster lets none of them wait. */
-    private static final String LATE_MAX = "session.lateMax";
-
     private final int players;
     private final PlayOptions options;
     private final PlayReport report;
@@ -45,27 +28,23 @@ final class PlayBenchmark
 
     PlayReport run(final List<PlayServer> servers, final ColyseusServer colyseus)
     {
-        try (BenchCertificate tls = options.hasTls() ? new BenchCertificate() : null)
+        try (ServerStarter starter = new ServerStarter(options))
         {
-            for (final PlayServer server : servers.stream().distinct().toList())
+            final List<StartedServer> started = new ArrayList<>();
+            for (final PlayServer server : servers)
             {
                 progress.printLine("Starting " + server + " for " + players + " players ...");
-                switch (server)
-                {
-                    case MUSTER, STANDBY, TYPED, ENCRYPTED -> runMuster(server, null);
-                    case FRONT -> runMuster(server, tls);
-                    case COLYSEUS -> runColyseus(colyseus, null);
-                    case COLYSEUS_TLS -> runColyseus(colyseus, tls);
-                    case SERVE, ENDLESS -> runServe(server, tls);
-                    case FLOOR -> runReference(server, FloorServer.command(), FloorServer::reserve, null);
-                    default -> runLoop(server);
-                }
+                start(starter, server, colyseus).ifPresent(started::add);
+            }
+            if (!started.isEmpty())
+            {
+                play(started);
             }
             return report;
         }
         catch (final IOException ex)
         {
-            throw new CodedException(ErrorCode.LOAD_ENDED, "a server failed: " + ex.getMessage());
+            throw ErrorCode.LOAD_ENDED.exception("a server failed: " + ex.getMessage());
         }
         finally
         {
@@ -73,154 +52,78 @@ final class PlayBenchmark
         }
     }
 
-    private void runMuster(final PlayServer server, final BenchCertificate tlsOrNull) throws IOException
+    private Optional<StartedServer> start(
+        final ServerStarter starter, final PlayServer server, final ColyseusServer colyseus) throws IOException
     {
-        final boolean isFront = server == PlayServer.FRONT;
-        final boolean hasStandbys = server == PlayServer.STANDBY || isFront && options.hasStandbys();
-        final ClusterPlan plan = ClusterPlan.temporary().withAllKinds().capturing()
-            .with(ProcessKind.GAME, "game.standbys", String.valueOf(hasStandbys))
-            .with(ProcessKind.SESSION, LATE_MAX, "0ms")
-            .with(ProcessKind.SESSION, "session.datagrams", String.valueOf(options.hasDatagrams()));
-        if (server == PlayServer.ENCRYPTED)
+        return Optional.ofNullable(switch (server.base())
         {
-            plan.encrypting();
-        }
-        settingsOf(tlsOrNull).forEach((name, value) -> plan.with(ProcessKind.SESSION, name, '"' + value + '"'));
-        try (LocalCluster cluster = new LocalCluster(isFront ? plan.withFronts().optimizingFronts() : plan, true);
-            MusterArenaClient client = newClient(cluster, server, tlsOrNull))
-        {
-            cluster.start();
-            final PlayMeasurement run = play(client, processes(cluster, ProcessKind.values()));
-            report.add(server, run, run.coresOf(processes(cluster, ProcessKind.SESSION, ProcessKind.GAME)));
-            Stream.of(ProcessKind.values()).filter((kind) -> !isFront || !FrontProcess.runs(kind))
-                .forEach((kind) -> report.addNodes(server, kind, run, run.coresOf(processes(cluster, kind))));
-            report.require(!hasStandbys || sum(cluster, "standbys") > 0, "no instance had a standby");
-            addChecks(client, cluster);
-        }
+            case MUSTER, STANDBY, TYPED, ENCRYPTED, FRONT -> starter.startCluster(server);
+            case SERVE, ENDLESS -> starter.startServe(
+                server, server.isVariant(PlayServer.BASELINE) ? options.baselineOrNull() : MusterBuild.own());
+            case COLYSEUS -> install(server, colyseus) ? starter.startColyseus(server, colyseus) : null;
+            case BUN -> install(server, colyseus.onBun()) ? starter.startColyseus(server, colyseus.onBun()) : null;
+            default -> starter.startBare(server);
+        });
     }
 
-    /** All players have one address. */
-    private void runServe(final PlayServer kind, final BenchCertificate tlsOrNull) throws IOException
-    {
-        final List<String> settings = new ArrayList<>(List.of(
-            "session.addressConnectionsMax=10000", LATE_MAX + "=0ms"));
-        settingsOf(tlsOrNull).forEach((name, value) -> settings.add(name + "=" + value));
-        final Path folder = Files.createTempDirectory("muster-");
-        try (TemporaryServer server = new TemporaryServer())
-        {
-            if (kind == PlayServer.ENDLESS)
-            {
-                server.addToClassPath(GameJarWriter.write(folder.resolve("arena.jar"), EndlessArena.class));
-            }
-            final List<ProcessHandle> measured = List.of(ProcessHandle.of(server.start(settings)).orElseThrow());
-            try (MusterArenaClient client = newClient(server.cluster(), kind, tlsOrNull))
-            {
-                final PlayMeasurement run = play(client, measured);
-                report.add(kind, run, run.coresOf(measured));
-                addChecks(client, server.cluster());
-            }
-        }
-        finally
-        {
-            FileTrees.delete(folder);
-        }
-    }
-
-    private static Map<String, String> settingsOf(final BenchCertificate tlsOrNull)
-    {
-        return tlsOrNull == null ? Map.of() : tlsOrNull.settings();
-    }
-
-    private MusterArenaClient newClient(
-        final LocalCluster cluster, final PlayServer server, final BenchCertificate tlsOrNull) throws IOException
-    {
-        return new MusterArenaClient(MusterArenaClient.settingsOf(
-            cluster, tlsOrNull == null ? null : tlsOrNull.trust(), options.hasDatagrams()), server);
-    }
-
-    private void addChecks(final MusterArenaClient client, final LocalCluster cluster)
-    {
-        report.require(client.disconnects().isEmpty(), "players lost connections: " + client.disconnects());
-        report.require(!options.hasDatagrams() || sum(cluster, "udp_players") > 0, "nobody played over UDP");
-        report.addCapture(sum(cluster, "capture_messages_total"), sum(cluster, "capture_dropped_total"),
-            sum(cluster, "capture_suspended") > 0);
-    }
-
-    private void runLoop(final PlayServer server) throws IOException
-    {
-        final Path captureDir = Files.createTempDirectory("muster-");
-        try
-        {
-            runReference(server, LoopServer.command(server, captureDir), FloorServer::reserve, null);
-        }
-        finally
-        {
-            FileTrees.delete(captureDir);
-        }
-    }
-
-    private static List<ProcessHandle> processes(final LocalCluster cluster, final ProcessKind... kinds)
-    {
-        return Arrays.stream(kinds).flatMap((kind) -> cluster.nodes(kind).stream())
-            .map((node) -> node.process().orElseThrow()).distinct().toList();
-    }
-
-    private static long sum(final LocalCluster cluster, final String counter)
-    {
-        return cluster.nodes().stream().mapToLong((node) -> cluster.status(node).orElseThrow(
-            () -> new CodedException(ErrorCode.LOAD_ENDED, node + " does not reply")).number(counter)).sum();
-    }
-
-    private void runColyseus(final ColyseusServer colyseus, final BenchCertificate tlsOrNull) throws IOException
+    private boolean install(final PlayServer server, final ColyseusServer colyseus)
     {
         try
         {
-            progress.begin("installing Colyseus");
-            report.addColyseusVersions(colyseus.install());
+            progress.begin("installing " + colyseus);
+            report.addVersions(server.base(), colyseus.install());
+            return true;
         }
         catch (final IOException ex)
         {
-            report.note("Colyseus is skipped: " + ex.getMessage());
-            return;
-        }
-        if (tlsOrNull == null)
-        {
-            runReference(PlayServer.COLYSEUS, colyseus.command(), ColyseusServer::reserve, null);
-            return;
-        }
-        final SSLContext trust = tlsOrNull.trust();
-        runReference(PlayServer.COLYSEUS_TLS, colyseus.command(tlsOrNull),
-            (port, room, seat) -> ColyseusServer.reserve(port, room, seat, trust), trust);
-    }
-
-    private void runReference(
-        final PlayServer server, final ProcessBuilder command, final ReferenceArenaClient.SeatReservation reservation,
-        final SSLContext trustOrNull) throws IOException
-    {
-        final Process process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        try (ArenaClient client = new ReferenceArenaClient(
-            "127.0.0.1", awaitPort(process), reservation, server.has(PlayServer.LOOP)).secure(trustOrNull))
-        {
-            final List<ProcessHandle> measured = List.of(process.toHandle());
-            final PlayMeasurement run = play(client, measured);
-            report.add(server, run, run.coresOf(measured));
-        }
-        finally
-        {
-            process.destroyForcibly().onExit().join();
+            report.note(colyseus + " is skipped: " + ex.getMessage());
+            return false;
         }
     }
 
-    static int awaitPort(final Process process) throws IOException
+    private void play(final List<StartedServer> servers)
     {
-        return Integer.parseInt(CompletableFuture
-            .supplyAsync(() -> process.inputReader().lines().filter((line) -> line.matches("[0-9]{1,5}")).findFirst())
-            .completeOnTimeout(Optional.empty(), START_TIMEOUT_S, TimeUnit.SECONDS).join()
-            .orElseThrow(() -> new IOException("its process did not start to listen")));
+        final List<ServerMeter> meters = servers.stream().map((it) -> new ServerMeter(
+            new ArenaLoad(it.server(), it.client(), players),
+            it.processes(ProcessKind.values()), it.processes(ProcessKind.SESSION, ProcessKind.GAME))).toList();
+        final List<PlayMeasurement> runs =
+            new JointRun(meters, progress).run(options, () -> servers.forEach(this::checkGauges));
+        for (int i = 0; i < servers.size(); i++)
+        {
+            add(servers.get(i), runs.get(i));
+        }
+        report.addRatios();
     }
 
-    private PlayMeasurement play(final ArenaClient client, final List<ProcessHandle> servers) throws IOException
+    /** These gauges fall when the players stop. */
+    private void checkGauges(final StartedServer started)
     {
-        return new ArenaLoad(client, players, progress).run(options, servers);
+        if (started.clusterOrNull() != null)
+        {
+            final PlayServer server = started.server();
+            report.require(
+                !options.hasDatagrams() || started.sum("udp_players") > 0, "nobody played over UDP on " + server);
+            report.require(
+                !options.hasStandbys(server) || started.sum("standbys") > 0, "no instance had a standby on " + server);
+        }
+    }
+
+    private void add(final StartedServer started, final PlayMeasurement run)
+    {
+        final PlayServer server = started.server();
+        report.add(server, run);
+        if (started.processOrNull() == null)
+        {
+            Stream.of(ProcessKind.values()).filter((kind) -> server != PlayServer.FRONT || !FrontProcess.runs(kind))
+                .forEach((kind) -> report.addNodes(server, kind, run, run.coresOf(started.processes(kind))));
+        }
+        if (started.client() instanceof final MusterArenaClient client)
+        {
+            report.addThreads(server, run);
+            report.require(
+                client.disconnects().isEmpty(), "players lost connections to " + server + ": " + client.disconnects());
+            report.addCapture(server, started.sum("capture_messages_total"), started.sum("capture_dropped_total"),
+                started.sum("capture_suspended") > 0);
+        }
     }
 }

@@ -15,22 +15,22 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** {@code muster bench play}: measures the cost of a packet, beside Colyseus and a bare server. */
 @Command(
     name = "play",
     header = "Measure the processor time for a packet, beside Colyseus.",
     description = {
-        "The same players play the arena over WebSocket on three servers, one after the other: a cluster with the" +
-            " nodes of `muster up`, Colyseus, and the floor, a bare Netty server. npm installs Colyseus at the first" +
-            " run; where that fails, Colyseus is skipped."
+        "All servers run at the same time, each with the same load. npm installs Colyseus at the first run; where" +
+            " that fails, Colyseus is skipped. MUSTER_JVM has further JVM flags for serve of this build."
     },
     footer = {
-        "  ./muster bench play --json play.json",
-        "  ./muster bench play --servers front,serve,colyseus",
-        "  ./muster bench play --servers muster,floor --players 1000",
+        "  ./muster bench play --servers endless,colyseus,bun --players 400 --json play.json",
+        "  ./muster bench play --servers endless --baseline ../other-checkout",
         "  ./muster bench play --lossy",
         "  ./muster bench play --servers typed,colyseus --entities 1000,10000"
     })
@@ -40,12 +40,12 @@ public final class PlayCommand implements MusterCommand
     @OptionRange(min = 1, max = 10_000)
     private int players;
 
-    @Option(names = "--seconds", paramLabel = "S", defaultValue = "20", description = "duration of each measurement")
+    @Option(names = "--seconds", paramLabel = "S", defaultValue = "20", description = "duration of the measurement")
     @OptionRange(min = 1, max = 3_600, unit = "s")
     private int seconds;
 
     @Option(names = "--warm-up", paramLabel = "S", defaultValue = "20",
-        description = "play before each measurement; without this option also while a server compiles, up to 120 s")
+        description = "play before the measurement; without this option also while a server compiles, up to 120 s")
     @OptionRange(min = 1, max = 600, unit = "s")
     private int warmUpSeconds;
 
@@ -53,14 +53,16 @@ public final class PlayCommand implements MusterCommand
         names = "--servers",
         paramLabel = "NAME",
         split = ",",
-        defaultValue = "muster,colyseus,floor",
-        description = "the servers that run, in this order; standby is muster with a standby for each instance, " +
-            "encrypted is muster with encryption between its nodes, " +
-            "typed is muster with the typed arena, front has two front nodes, and serve is one process. " +
-            "endless is serve with the work of Colyseus: no end of a round, and no events. " +
-            "loop is a bare server that wakes only for ticks; checked, numbered, kept, captured, selected and " +
-            "handed each add a duty to it")
+        defaultValue = "endless,colyseus",
+        description = "serve is one process, and endless the same with the work of colyseus, or of bun, which is " +
+            "Colyseus on Bun. muster has the nodes of `muster up`; its variants are standby, encrypted, typed and " +
+            "front. floor and loop are bare servers; checked, numbered, kept, captured, selected and handed each " +
+            "add a duty to loop")
     private List<PlayServer> servers;
+
+    @Option(names = "--baseline", paramLabel = "DIRECTORY",
+        description = "a built checkout or an unpacked archive, from which serve and endless run too")
+    private Path baseline;
 
     @Option(
         names = "--entities",
@@ -73,7 +75,7 @@ public final class PlayCommand implements MusterCommand
     @Option(names = "--standbys", description = "on front, each instance has a standby")
     private boolean hasStandbys;
 
-    @Option(names = "--tls", description = "front, serve and endless encrypt, and colyseus-tls follows colyseus")
+    @Option(names = "--tls", description = "front, serve, endless, colyseus and bun encrypt")
     private boolean hasTls;
 
     @Option(names = "--datagrams", description = "the players of Muster play over UDP")
@@ -88,7 +90,7 @@ public final class PlayCommand implements MusterCommand
     private Path browser;
 
     @Option(names = "--capacity",
-        description = "also find the most players of each server with a p99 of at most 80 ms; takes many runs")
+        description = "also find the most players of each server with a p99 of at most 80 ms; takes many runs of one server")
     private boolean isCapacity;
 
     @Option(names = "--node", paramLabel = "FILE", defaultValue = "node", description = "Node.js, 22 or later")
@@ -98,7 +100,7 @@ public final class PlayCommand implements MusterCommand
         names = "--cache",
         paramLabel = "DIRECTORY",
         defaultValue = "${sys:user.home}/.cache/muster",
-        description = "receives the directory colyseus (default: ~/.cache/muster)")
+        description = "receives Colyseus and Bun (default: ~/.cache/muster)")
     private Path cache;
 
     @Mixin
@@ -117,7 +119,7 @@ public final class PlayCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final ColyseusServer colyseus = new ColyseusServer(node, cache.resolve("colyseus"));
+        final ColyseusServer colyseus = new ColyseusServer(node, cache);
         if (entities != null)
         {
             json.write(new EntitiesBenchmark(warmUpSeconds, seconds).run(serversForEntities(), entities, colyseus));
@@ -125,8 +127,8 @@ public final class PlayCommand implements MusterCommand
         }
         OpenFileLimit.ofThisProcess().require(players);
         final boolean isUntilCompiled = !spec.commandLine().getParseResult().hasMatchedOption("--warm-up");
-        final PlayOptions options =
-            new PlayOptions(warmUpSeconds, isUntilCompiled, seconds, hasStandbys, hasTls, hasDatagrams);
+        final PlayOptions options = new PlayOptions(warmUpSeconds, isUntilCompiled, seconds, hasStandbys, hasTls,
+            hasDatagrams, baseline == null ? null : new MusterBuild(baseline.toAbsolutePath(), ""));
         if (browser != null)
         {
             requireOwnServers("--browser");
@@ -138,13 +140,9 @@ public final class PlayCommand implements MusterCommand
         {
             return runLossy(colyseus, options);
         }
-        require(hasTls || !servers.contains(PlayServer.COLYSEUS_TLS), "colyseus-tls needs --tls");
-        if (hasTls && servers.contains(PlayServer.COLYSEUS))
-        {
-            servers.add(servers.indexOf(PlayServer.COLYSEUS) + 1, PlayServer.COLYSEUS_TLS);
-        }
-        final PlayReport report = new PlayBenchmark(players, options).run(servers, colyseus);
-        for (final PlayServer server : isCapacity ? servers.stream().distinct().toList() : List.<PlayServer>of())
+        final List<PlayServer> running = serversWithVariants(options.baselineOrNull());
+        final PlayReport report = new PlayBenchmark(players, options).run(running, colyseus);
+        for (final PlayServer server : isCapacity ? running : List.<PlayServer>of())
         {
             report.addCapacity(server, CapacitySearch.find(
                 2 * players, (count) -> carries(new PlayBenchmark(count, options), server, colyseus)));
@@ -152,6 +150,26 @@ public final class PlayCommand implements MusterCommand
         report.print(System.out);
         json.write(report.json());
         return 0;
+    }
+
+    /** Returns the servers that run. Each baseline follows its server, and TLS replaces the plain Colyseus. */
+    private List<PlayServer> serversWithVariants(final MusterBuild baselineOrNull)
+    {
+        final Set<PlayServer> running = new LinkedHashSet<>();
+        for (final PlayServer server : servers)
+        {
+            require(hasTls || !server.isVariant(PlayServer.TLS), server + " needs --tls");
+            require(baselineOrNull != null || !server.isVariant(PlayServer.BASELINE), server + " needs --baseline");
+            running.add(server.variant(PlayServer.TLS).filter((_) -> hasTls).orElse(server));
+            server.variant(PlayServer.BASELINE).filter((_) -> baselineOrNull != null).ifPresent(running::add);
+        }
+        if (baselineOrNull != null)
+        {
+            require(baselineOrNull.exists(), baseline + " is neither a built checkout nor an unpacked archive");
+            require(running.stream().anyMatch((server) -> server.isVariant(PlayServer.BASELINE)),
+                "--baseline needs a server of one process, such as endless");
+        }
+        return List.copyOf(running);
     }
 
     private int runLossy(final ColyseusServer colyseus, final PlayOptions options)
@@ -168,7 +186,7 @@ public final class PlayCommand implements MusterCommand
     private void requireOwnServers(final String option)
     {
         final ParseResult given = spec.commandLine().getParseResult();
-        List.of("--servers", "--standbys", "--tls", "--datagrams", "--capacity")
+        List.of("--servers", "--standbys", "--tls", "--datagrams", "--capacity", "--baseline")
             .forEach((name) -> require(!given.hasMatchedOption(name), option + " has its own servers; omit " + name));
     }
 
@@ -206,6 +224,7 @@ public final class PlayCommand implements MusterCommand
         final List<PlayServer> chosen = given.hasMatchedOption("--servers") ? servers : possible;
         require(possible.containsAll(chosen), "--entities runs only on the servers typed and colyseus");
         require(!given.hasMatchedOption("--players"), "--entities has " + Herd.SEATS + " players; omit --players");
+        require(baseline == null, "--entities runs only this build; omit --baseline");
         entities.forEach((count) -> require(count >= Herd.SEATS && count <= Herd.MOBS_MAX,
             "--entities is from " + Herd.SEATS + " to " + Herd.MOBS_MAX + ", not " + count));
         return chosen;

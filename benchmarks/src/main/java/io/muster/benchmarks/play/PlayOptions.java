@@ -7,8 +7,28 @@ package io.muster.benchmarks.play;
  * @param hasStandbys     true if each instance on front nodes has a standby.
  * @param hasTls          true if front nodes and {@code serve} encrypt.
  * @param hasDatagrams    true if the players of Muster play over UDP.
+ * @param baselineOrNull  another build, which runs beside this one.
  */
 record PlayOptions(
-    int warmUpSeconds, boolean isUntilCompiled, int seconds, boolean hasStandbys, boolean hasTls, boolean hasDatagrams)
+    int warmUpSeconds,
+    boolean isUntilCompiled,
+    int seconds,
+    boolean hasStandbys,
+    boolean hasTls,
+    boolean hasDatagrams,
+    MusterBuild baselineOrNull)
 {
+    boolean hasStandbys(final PlayServer server)
+    {
+        return server == PlayServer.STANDBY || server == PlayServer.FRONT && hasStandbys;
+    }
+
+    boolean hasTls(final PlayServer server)
+    {
+        return switch (server.base())
+        {
+            case FRONT, SERVE, ENDLESS -> hasTls;
+            default -> server.isVariant(PlayServer.TLS);
+        };
+    }
 }

@@ -5,9 +5,10 @@ import io.muster.operations.local.ProcessKind;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Map;
 
 import static io.muster.node.text.PlainJson.JSON;
 
@@ -17,68 +18,100 @@ final class PlayReport
     /** Below this share of the planned packets, a server did not carry the same load as the others. */
     private static final double PACKET_SHARE_MIN = 0.9;
     private static final String COST = "usPerPacket";
+    private static final int THREADS_MAX = 12;
 
     private final ObjectNode json = JSON.createObjectNode();
     private final List<String> rows = new ArrayList<>();
+    private final List<String> threadRows = new ArrayList<>();
+    private final List<String> sentences = new ArrayList<>();
+    private final Map<PlayServer, PlayMeasurement> runs = new EnumMap<>(PlayServer.class);
     private final int plannedPerSecond;
 
     PlayReport(final int players, final PlayOptions options)
     {
         plannedPerSecond = 2 * ArenaLoad.RATE * players;
         json.put("players", players).put("warmUpSeconds", options.warmUpSeconds()).put("seconds", options.seconds())
+            .put("windows", JointRun.windowsOf(options.seconds()))
             .put("hasStandbys", options.hasStandbys()).put("hasTls", options.hasTls())
             .put("hasDatagrams", options.hasDatagrams())
             .put("processors", Runtime.getRuntime().availableProcessors()).put("valid", true).putArray("notes");
     }
 
-    /** @param cores of the processes that carry the packets. */
-    void add(final PlayServer server, final PlayMeasurement run, final double cores)
+    void add(final PlayServer server, final PlayMeasurement run)
     {
+        final PacketCounts counts = run.counts();
+        runs.put(server, run);
         rows.add(String.format(Locale.ROOT, "%-16s %10.1f %7.3f %,10.0f %8.1f %8.1f %13.0f %15.3f", server,
-            put(server.key(COST), run.usPerPacket(cores)),
-            put(server.key("cores"), cores),
+            put(server.key(COST), run.usPerPacket(run.countedCores())),
+            put(server.key("cores"), run.countedCores()),
             put(server.key("packetsPerSecond"), run.packetsPerSecond()),
             put(server.key("p50Ms"), run.latencyMs(50)),
             put(server.key("p99Ms"), run.latencyMs(99)),
-            put(server.key("bytesPerOutput"), run.bytesPerOutput()),
-            put(server.key("playerCores"), run.cores().get(ProcessHandle.current()))));
+            put(server.key("bytesPerOutput"), counts.outputBytes / (double)counts.outputs),
+            put(server.key("playerCores"), run.playerCores())));
         put(server.key("warmedUpSeconds"), run.warmUpSeconds());
         put(server.key("compilerCores"), run.compilerCores());
-        json.put(server.key("inputsLost"), run.inputsLost());
-        require(run.inputsLost() == 0, server + " lost " + run.inputsLost() + " inputs");
-        json.put(server.key("inputsLate"), run.inputsLate());
-        require(run.inputsLate() == 0, server + " did not take " + run.inputsLate() + " inputs in time");
+        json.put(server.key("inputsLost"), counts.inputsLost);
+        require(counts.inputsLost == 0, server + " lost " + counts.inputsLost + " inputs");
+        json.put(server.key("inputsLate"), counts.inputsLate);
+        require(counts.inputsLate == 0, server + " did not take " + counts.inputsLate + " inputs in time");
         require(run.packetsPerSecond() >= PACKET_SHARE_MIN * plannedPerSecond,
             server + " carried " + Math.round(run.packetsPerSecond()) + " of " + plannedPerSecond + " packets/s");
-        Stream.of(PlayServer.MUSTER, PlayServer.FRONT, PlayServer.SERVE, PlayServer.ENDLESS)
-            .forEach(this::compareWithColyseus);
-        if (has(PlayServer.MUSTER) && has(PlayServer.FLOOR))
+    }
+
+    /** Compares the servers that have been added. */
+    void addRatios()
+    {
+        for (final PlayServer server :
+            List.of(PlayServer.MUSTER, PlayServer.FRONT, PlayServer.SERVE, PlayServer.ENDLESS))
         {
-            put("ratioToFloor", number(COST) / number(PlayServer.FLOOR.key(COST)));
+            addRatio(server.key("ratioToColyseus"), server, PlayServer.COLYSEUS);
+            addRatio(server.key("ratioToBun"), server, PlayServer.BUN);
+            addLatencies(server, PlayServer.COLYSEUS);
+            if (server != PlayServer.MUSTER)
+            {
+                addRatio(server.key("tlsRatioToColyseus"), server, PlayServer.COLYSEUS_TLS);
+                addRatio(server.key("tlsRatioToBun"), server, PlayServer.BUN_TLS);
+                addLatencies(server, PlayServer.COLYSEUS_TLS);
+            }
         }
-        if (json.has(COST) && json.has(PlayServer.TYPED.key(COST)))
+        runs.keySet().stream().filter((server) -> server.isVariant(PlayServer.BASELINE))
+            .forEach((baseline) -> addRatio(baseline.base().key("ratioToBaseline"), baseline.base(), baseline));
+        addRatio("ratioToFloor", PlayServer.MUSTER, PlayServer.FLOOR);
+        addRatio("typedRatio", PlayServer.TYPED, PlayServer.MUSTER);
+        if (has(PlayServer.MUSTER) && has(PlayServer.STANDBY))
         {
-            put("typedRatio", number(PlayServer.TYPED.key(COST)) / number(COST));
+            sentences.add(String.format(Locale.ROOT,
+                "Standbys add %.1f ms to the median, and the game nodes take %.2f times as much.",
+                put("standbyAddedMs", number("standbyP50Ms") - number("p50Ms")),
+                put("standbyGameRatio", number("standbyGameUsPerPacket") / number("gameUsPerPacket"))));
         }
     }
 
-    private void compareWithColyseus(final PlayServer server)
+    private void addRatio(final String key, final PlayServer server, final PlayServer reference)
     {
-        if (has(server) && has(PlayServer.COLYSEUS))
+        if (has(server) && has(reference))
         {
-            put(server.key("ratioToColyseus"), number(server.key(COST)) / number("colyseusUsPerPacket"));
-            put(server.key("p50AboveColyseusMs"), number(server.key("p50Ms")) - number("colyseusP50Ms"));
-            put(server.key("p99RatioToColyseus"), number(server.key("p99Ms")) / number("colyseusP99Ms"));
+            final CostRatio ratio = CostRatio.of(runs.get(server).windows(), runs.get(reference).windows());
+            sentences.add(String.format(Locale.ROOT,
+                "A packet on %s costs %.2f times as much as on %s (%.2f to %.2f in %d windows).", server,
+                put(key, ratio.value()), reference, put(key + "Min", ratio.min()), put(key + "Max", ratio.max()),
+                runs.get(server).windows().size()));
         }
-        if (has(server) && server != PlayServer.MUSTER && has(PlayServer.COLYSEUS_TLS))
+    }
+
+    private void addLatencies(final PlayServer server, final PlayServer colyseus)
+    {
+        if (has(server) && has(colyseus))
         {
-            put(server.key("tlsRatioToColyseus"), number(server.key(COST)) / number("colyseusTlsUsPerPacket"));
+            put(server.key("p50AboveColyseusMs"), number(server.key("p50Ms")) - number(colyseus.key("p50Ms")));
+            put(server.key("p99RatioToColyseus"), number(server.key("p99Ms")) / number(colyseus.key("p99Ms")));
         }
     }
 
     private boolean has(final PlayServer server)
     {
-        return json.path(server.key(COST)).asDouble() > 0;
+        return runs.containsKey(server) && runs.get(server).countedCores() > 0;
     }
 
     /** True if the run of a server is valid, and its p99 within a limit. */
@@ -92,9 +125,10 @@ final class PlayReport
         json.put(server.key("capacity"), players);
         note(String.format(Locale.ROOT, "%s carries %,d players with a p99 of at most %.0f ms.",
             server, players, CapacitySearch.P99_MS_MAX));
-        if (json.has("serveCapacity") && json.path("colyseusCapacity").asInt() > 0)
+        final int ofColyseus = json.path("colyseusCapacity").asInt(json.path("colyseusTlsCapacity").asInt());
+        if (json.has("serveCapacity") && ofColyseus > 0)
         {
-            put("capacityRatio", number("serveCapacity") / number("colyseusCapacity"));
+            put("capacityRatio", number("serveCapacity") / ofColyseus);
         }
     }
 
@@ -103,23 +137,40 @@ final class PlayReport
         rows.add(String.format(Locale.ROOT, "  %-14s %10.1f %7.3f", kind.plural(),
             put(server.key(kind.word() + "UsPerPacket"), run.usPerPacket(cores)),
             put(server.key(kind.word() + "Cores"), cores)));
-        if (json.has("gameUsPerPacket") && json.has("standbyGameUsPerPacket"))
+    }
+
+    void addThreads(final PlayServer server, final PlayMeasurement run)
+    {
+        if (!run.threads().isEmpty())
         {
-            put("standbyGameRatio", number("standbyGameUsPerPacket") / number("gameUsPerPacket"));
-            put("standbyAddedMs", number("standbyP50Ms") - number("p50Ms"));
+            threadRows.add(String.format("%n%-28s %7s %11s", "threads of " + server, "ms/s", "wake-ups/s"));
         }
+        run.threads().stream().limit(THREADS_MAX).forEach((thread) ->
+        {
+            final double msPerSecond = Math.round(thread.processorNs() / 1e5 / run.seconds()) / 10.0;
+            final long wakeUpsPerSecond = Math.round(thread.wakeUps() / run.seconds());
+            threadRows.add(
+                String.format(Locale.ROOT, "  %-26s %7.1f %,11d", thread.name(), msPerSecond, wakeUpsPerSecond));
+            json.withArray(server.key("threads")).addObject().put("name", thread.name())
+                .put("msPerSecond", msPerSecond).put("wakeUpsPerSecond", wakeUpsPerSecond);
+        });
     }
 
-    void addCapture(final long messages, final long dropped, final boolean isSuspended)
+    void addCapture(final PlayServer server, final long messages, final long dropped, final boolean isSuspended)
     {
-        json.put("captureMessages", messages).put("captureDropped", dropped);
-        require(dropped == 0, "the capture dropped " + dropped + " messages");
-        require(messages > 0 && !isSuspended, "the capture was suspended");
+        json.put("captureMessages", json.path("captureMessages").asLong() + messages)
+            .put("captureDropped", json.path("captureDropped").asLong() + dropped);
+        require(dropped == 0, "the capture of " + server + " dropped " + dropped + " messages");
+        require(messages > 0 && !isSuspended, "the capture of " + server + " was suspended");
     }
 
-    void addColyseusVersions(final String versions)
+    void addVersions(final PlayServer server, final String versions)
     {
-        json.put("colyseusVersions", versions);
+        if (!json.has(server.key("versions")))
+        {
+            json.put(server.key("versions"), versions);
+            sentences.add(server + ": " + versions);
+        }
     }
 
     void note(final String sentence)
@@ -134,6 +185,7 @@ final class PlayReport
 
     void print(final PrintStream out)
     {
+        threadRows.forEach(out::println);
         out.printf(Locale.ROOT, "%n%-16s %10s %7s %10s %8s %8s %13s %15s%n",
             "server", "us/packet", "cores", "packets/s", "p50 ms", "p99 ms", "bytes/output", "players' cores");
         rows.forEach(out::println);
@@ -142,30 +194,8 @@ final class PlayReport
         {
             out.println("The row of muster is the sum of its session nodes and game nodes.");
         }
-        printRatio(out, "ratioToColyseus", "", "Colyseus");
-        printRatio(out, "ratioToFloor", "", "the floor");
-        printRatio(out, "frontRatioToColyseus", " on front nodes", "Colyseus");
-        printRatio(out, "serveRatioToColyseus", " on serve", "Colyseus");
-        printRatio(out, "endlessRatioToColyseus", " of endless rounds", "Colyseus");
-        printRatio(out, "serveTlsRatioToColyseus", " on serve", "Colyseus with TLS");
-        if (json.has("typedRatio"))
-        {
-            out.printf(Locale.ROOT, "A packet of the typed arena costs %.2f times as much.%n", number("typedRatio"));
-        }
-        if (json.has("standbyAddedMs"))
-        {
-            out.printf(Locale.ROOT, "Standbys add %.1f ms to the median, and the game nodes take %.2f times as much.%n",
-                number("standbyAddedMs"), number("standbyGameRatio"));
-        }
+        sentences.forEach(out::println);
         json.get("notes").forEach((note) -> out.println(note.asText()));
-    }
-
-    private void printRatio(final PrintStream out, final String key, final String where, final String name)
-    {
-        if (json.has(key))
-        {
-            out.printf(Locale.ROOT, "A packet%s costs %.2f times as much as on %s.%n", where, number(key), name);
-        }
     }
 
     /** Marks the run as not valid unless a condition holds. */

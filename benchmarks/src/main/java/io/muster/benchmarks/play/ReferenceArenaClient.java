@@ -55,11 +55,12 @@ final class ReferenceArenaClient implements ArenaClient
     private final List<Connection> connections = new ArrayList<>();
     private SSLContext tlsOrNull;
 
-    ReferenceArenaClient(final String host, final int port, final SeatReservation reservation, final boolean isLoop)
+    ReferenceArenaClient(
+        final String host, final int port, final SeatReservation reservation, final PlayServer server)
         throws IOException
     {
         this.host = host;
-        this.isLoop = isLoop;
+        isLoop = server.has(PlayServer.LOOP);
         this.port = port;
         this.reservation = reservation;
         selector = Selector.open();

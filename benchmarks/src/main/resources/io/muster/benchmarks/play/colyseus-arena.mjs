@@ -1,10 +1,5 @@
 // The sample arena on Colyseus, with the layout of ArenaMove and ArenaState and a round that never ends.
-// The process prints its port, and ends when its standard input is closed.
-// With the files of a certificate and its key as arguments, the server encrypts.
-import { readFileSync } from 'node:fs';
-import { createServer } from 'node:https';
-import { Room, Server } from '@colyseus/core';
-import { WebSocketTransport } from '@colyseus/ws-transport';
+import { Room } from '@colyseus/core';
 
 const MESSAGE_TYPE = 1;
 const TICK_MS = 50;
@@ -12,7 +7,7 @@ const HEADER_BYTES = 8;
 const AVATARS_OFFSET = 16;
 const AVATAR_BYTES = 17;
 
-class Arena extends Room {
+export default class Arena extends Room {
     maxClients = 16;
     avatars = [];
 
@@ -45,11 +40,3 @@ class Arena extends Room {
         return state;
     }
 }
-
-process.stdin.on('end', () => process.exit(0)).resume();
-const [cert, key] = process.argv.slice(2).map((file) => readFileSync(file));
-const transport = new WebSocketTransport(cert ? { server: createServer({ cert, key }) } : {});
-const server = new Server({ transport, greet: false });
-server.define('arena', Arena).filterBy(['room']);
-await server.listen(0, process.env.ARENA_HOST ?? '127.0.0.1');
-console.log(String(transport.server.address().port));

@@ -24,6 +24,7 @@ class BenchPlayIT
 {
     private static final int ENDS_S = 400;
     private static final String NODE = "node";
+    private static final Path ROOT = Path.of(System.getProperty("muster.root")).toAbsolutePath();
 
     @TempDir
     private Path folder;
@@ -56,9 +57,24 @@ class BenchPlayIT
         assertEquals(0, json.get("inputsLate").asInt() + json.get("floorInputsLate").asInt(), json::toPrettyString);
 
         assumeTrue(json.has("colyseusVersions"), json.get("notes")::toString);
-        assertPositive(json, "colyseusUsPerPacket", "ratioToColyseus", "colyseusP99Ms");
+        assertPositive(json, "colyseusUsPerPacket", "colyseusP99Ms");
+        assertRatio(json, "ratioToColyseus");
         assertEquals(0, json.get("colyseusInputsLost").asInt() + json.get("colyseusInputsLate").asInt());
         assertEquals(json.get("floorBytesPerOutput").asDouble(), json.get("colyseusBytesPerOutput").asDouble(), 1);
+    }
+
+    @Test
+    void shouldCompareWithAnotherBuildAndWithBun() throws IOException
+    {
+        final JsonNode json = run("endless,bun --tls --datagrams --baseline " + ROOT, NODE, "6");
+
+        assertRatio(json, "endlessRatioToBaseline");
+        assertEquals(0, json.get("endlessInputsLost").asInt() + json.get("endlessBaselineInputsLost").asInt());
+        assertFalse(json.get("notes").toString().contains("UDP"), json::toPrettyString);
+
+        assumeTrue(json.has("bunVersions"), json.get("notes")::toString);
+        assertRatio(json, "endlessTlsRatioToBun");
+        assertFalse(json.has("bunUsPerPacket"));
     }
 
     @Test
@@ -94,6 +110,15 @@ class BenchPlayIT
         assertEquals(2, bench.exitStatus(), bench::text);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = { "--baseline missing", "--servers endless-baseline", "--servers bun-tls" })
+    void shouldRejectAVariantThatCannotRun(final String options)
+    {
+        final MusterProcess bench = MusterProcess.run(folder, ENDS_S, ("bench play " + options).split(" "));
+
+        assertEquals(2, bench.exitStatus(), bench::text);
+    }
+
     private JsonNode run(final String servers, final String node, final String seconds) throws IOException
     {
         return bench("--players 32 --servers " + servers + " --warm-up 8 --seconds " + seconds, node);
@@ -107,6 +132,13 @@ class BenchPlayIT
 
         assertEquals(0, bench.exitStatus(), bench::text);
         return new ObjectMapper().readTree(folder.resolve("play.json").toFile());
+    }
+
+    private static void assertRatio(final JsonNode json, final String key)
+    {
+        assertPositive(json, key + "Min");
+        assertTrue(json.get(key + "Min").asDouble() <= json.get(key).asDouble() &&
+            json.get(key).asDouble() <= json.get(key + "Max").asDouble(), json::toPrettyString);
     }
 
     private static void assertPositive(final JsonNode json, final String... keys)
