@@ -210,9 +210,9 @@ final class MasterService implements ClusteredService
             final ApplyResult outcome = engine.apply(timestamp, cluster.logPosition(), buffer, offset, length);
             applied();
             memoryWatch.onApplied(engine.settings());
-            if (nextTickMs - timestamp > 2 * TickPace.RESTING_MS && RunClock.INSTANCE.skipsPauses())
+            // A command ends a rest. After a step back of the calendar, the next tick would be late by that step.
+            if (pace.endsRest() || nextTickMs - timestamp > 2 * TickPace.RESTING_MS && RunClock.INSTANCE.skipsPauses())
             {
-                // The calendar has gone back, so the next tick would be late by that step.
                 scheduleTick(timestamp, LogClock.TICK_MS);
             }
             if (operatorReplies.reply(session, outcome, buffer, offset, length))

@@ -8,8 +8,8 @@ import io.muster.master.engine.settings.EngineSettings;
 
 /**
  * Decides when the next tick is due. Each tick is an entry of the log, which all replicas sync and apply, so a cluster
- * without users and instances ticks less often. Its timers, such as the end of a season, are then late by up to that
- * interval. The leases of nodes are not.
+ * without commands ticks less often. Its timers, such as a grace time or the end of a season, are then late by up to
+ * that interval. The leases of nodes are not, nor are the timers of the first seconds after a command.
  * <p>
  * Only the leader's decision has an effect, so this class need not be part of the replicated state.
  */
@@ -24,6 +24,7 @@ final class TickPace
 
     private long commandsApplied;
     private long emptyTicks;
+    private boolean isResting;
 
     TickPace(final Engine engine)
     {
@@ -44,7 +45,16 @@ final class TickPace
         emptyTicks = commandsApplied == engine.commandsApplied() ? emptyTicks + 1 : 0;
         commandsApplied = engine.commandsApplied();
         // A tick does a bounded part of some work, so one that has changed anything may have left more.
-        return isQuiet() && digest == engine.tablesDigest() && mayRest() ? RESTING_MS : LogClock.TICK_MS;
+        isResting = isQuiet() && digest == engine.tablesDigest() && mayRest();
+        return isResting ? RESTING_MS : LogClock.TICK_MS;
+    }
+
+    /** Returns true once if a command has followed a tick with the long interval. The next tick must come earlier. */
+    boolean endsRest()
+    {
+        final boolean isEnding = isResting && commandsApplied != engine.commandsApplied();
+        isResting &= !isEnding;
+        return isEnding;
     }
 
     /** True if the log has had only ticks and heartbeats for some seconds. */
@@ -57,8 +67,8 @@ final class TickPace
     {
         final EngineSettings settings = engine.settings().inForce();
         final NodeView nodes = engine.nodes();
-        boolean mayRest = nodes.featureLevel() >= Capability.RESTING_TICKS.level() && engine.users() == 0 &&
-            engine.instances() == 0 && settings.silenceMaxMs() >= 2 * RESTING_MS;
+        boolean mayRest = nodes.featureLevel() >= Capability.RESTING_TICKS.level() &&
+            settings.silenceMaxMs() >= 2 * RESTING_MS;
         for (int slot = 0; mayRest && slot < nodes.slotsUsed(); slot++)
         {
             mayRest = !nodes.isTaken(slot) || !nodes.isUp(slot) ||

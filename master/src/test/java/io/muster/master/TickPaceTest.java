@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class TickPaceTest
 {
@@ -37,12 +38,27 @@ class TickPaceTest
     }
 
     @Test
-    void shouldNotRestWithAUser()
+    void shouldRestWhileUsersOnlyPlay()
     {
         start(Capability.RESTING_TICKS.level());
         session.send((it) -> it.enter(1, 1, "ada"));
 
-        assertEquals(LogClock.TICK_MS, intervalAfter(100));
+        assertEquals(LogClock.TICK_MS, intervalAfter(TickPace.EMPTY_TICKS_MAX));
+        assertEquals(TickPace.RESTING_MS, intervalAfter(100));
+    }
+
+    @Test
+    void shouldEndARestWithTheFirstCommand()
+    {
+        start(Capability.RESTING_TICKS.level());
+        intervalAfter(100);
+        session.heartbeat();
+        assertFalse(pace.endsRest());
+
+        session.send((it) -> it.enter(1, 1, "ada"));
+
+        assertTrue(pace.endsRest());
+        assertFalse(pace.endsRest());
     }
 
     @Test
