@@ -156,8 +156,8 @@ public final class BorrowedSockets
         return seat.socket != null;
     }
 
-    /** Completes the writes of an instance. */
-    void flush()
+    /** Completes the writes of an instance, or those outside of ticks. */
+    public void flush()
     {
         if (lender != null)
         {

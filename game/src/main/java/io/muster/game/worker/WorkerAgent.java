@@ -185,6 +185,7 @@ public final class WorkerAgent implements Agent
         final int work = !toMaster.sendWaiting() ? 0 :
             channel.saves().isStopDue && (standbys.isStopping() || channel.events().size() == 0) ? stop(nowNs) :
             fromMaster.poll(nowNs) + play(nowNs);
+        instances.sockets.flush();
         progress.endCycle();
         return work;
     }

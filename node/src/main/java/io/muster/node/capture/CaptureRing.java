@@ -80,6 +80,17 @@ public final class CaptureRing
         isTimeOld = true;
     }
 
+    /** Returns the time of the present batch, which the first call reads from the clock. */
+    long batchTimeNs()
+    {
+        if (isTimeOld)
+        {
+            isTimeOld = false;
+            timeNs = Math.max(capture.timeNs(), timeNs);
+        }
+        return timeNs;
+    }
+
     /** Sets the highest known log position, which is stored with all later messages of the process. */
     public void logPosition(final long position)
     {
@@ -157,14 +168,9 @@ public final class CaptureRing
             capture.counters().dropped.increment();
             return 0;
         }
-        if (isTimeOld)
-        {
-            isTimeOld = false;
-            timeNs = Math.max(capture.timeNs(), timeNs);
-        }
         claimedTail = tail + bytes;
         final int index = indexOf(tail);
-        buffer.putLong(index + CapturedEncoder.timeNsEncodingOffset(), timeNs, ByteOrder.LITTLE_ENDIAN);
+        buffer.putLong(index + CapturedEncoder.timeNsEncodingOffset(), batchTimeNs(), ByteOrder.LITTLE_ENDIAN);
         buffer.putLong(index + CapturedEncoder.positionEncodingOffset(), capture.position(), ByteOrder.LITTLE_ENDIAN);
         buffer.putLong(index + CapturedEncoder.peerEncodingOffset(), peer, ByteOrder.LITTLE_ENDIAN);
         buffer.putLong(index + CapturedEncoder.userIdEncodingOffset(), userId, ByteOrder.LITTLE_ENDIAN);

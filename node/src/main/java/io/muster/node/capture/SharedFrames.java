@@ -63,6 +63,8 @@ public final class SharedFrames
             flush();
         }
 
+        // The time must precede the write. Afterwards another thread may capture frames of the same connection.
+        ring.batchTimeNs();
         final int payloadLength = length - headLength;
         final int end = recordBytes + ENTRY_BYTES + headLength;
         frame.getBytes(offset, bytes, recordBytes + ENTRY_BYTES, length);

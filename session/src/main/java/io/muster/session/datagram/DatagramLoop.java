@@ -11,6 +11,7 @@ import io.netty.util.concurrent.EventExecutor;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.ObjectHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.net.InetSocketAddress;
@@ -32,6 +33,7 @@ public final class DatagramLoop
     final DatagramCounters counters;
 
     private final Long2ObjectHashMap<PlayerDatagrams> players = new Long2ObjectHashMap<>();
+    private final ObjectHashSet<PlayerDatagrams> accepted = new ObjectHashSet<>();
     private final ArrayList<PlayerDatagrams> due = new ArrayList<>();
     private final UnsafeBuffer incoming = new UnsafeBuffer(new byte[UdpEnvelope.BYTES_MAX]);
     private final UnsafeBuffer outgoing = new UnsafeBuffer(new byte[UdpEnvelope.BYTES_MAX]);
@@ -74,10 +76,21 @@ public final class DatagramLoop
         return player;
     }
 
-    /** Adds all players to the next {@link #flush}, for their timers. */
+    /** True if any player has accepted an offer, so that {@link #pollAll} has work. */
+    public boolean hasPaths()
+    {
+        return !accepted.isEmpty();
+    }
+
+    void onAccepted(final PlayerDatagrams player)
+    {
+        accepted.add(player);
+    }
+
+    /** Adds all players with datagrams to the next {@link #flush}, for their timers. */
     public void pollAll()
     {
-        for (final PlayerDatagrams player : players.values())
+        for (final PlayerDatagrams player : accepted)
         {
             pollSoon(player);
         }
@@ -105,7 +118,7 @@ public final class DatagramLoop
 
     void remove(final long connectionId)
     {
-        players.remove(connectionId);
+        accepted.remove(players.remove(connectionId));
     }
 
     long nowNs()

@@ -79,6 +79,7 @@ public final class PlayerDatagrams implements PathEnd
         if (templateId == PlayerNumberingDecoder.TEMPLATE_ID && length >= NEXT_OFFSET + Long.BYTES)
         {
             path = path == null ? new DatagramPath(this, loop.body, loop.nowNs()) : path;
+            loop.onAccepted(this);
             path.onNumbering(buffer.getLong(offset + NEXT_OFFSET, ByteOrder.LITTLE_ENDIAN), 0);
             return false;
         }

@@ -134,7 +134,7 @@ public final class PlayFrames
             field(frame, offset, InputDecoder.inputSeqEncodingOffset()) : otherwise;
     }
 
-    /** True if a frame, which need not be checked yet, has the header of an input or acknowledgement for an instance. */
+    /** True if an unchecked frame begins like an input or an acknowledgement for an instance. */
     public static boolean isFor(final long instanceId, final DirectBuffer frame, final int offset, final int length)
     {
         final int templateId = length < BODY + Long.BYTES ? 0 : FrameSchema.templateId(frame, offset);

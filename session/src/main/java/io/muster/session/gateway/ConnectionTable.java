@@ -265,9 +265,9 @@ final class ConnectionTable
         }
     }
 
-    boolean isEmpty()
+    int count()
     {
-        return live.isEmpty();
+        return live.cardinality();
     }
 
     /** Visits all connections once in a number of calls. The visitor may free the connection. */

@@ -34,7 +34,6 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.EventExecutor;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -114,8 +113,8 @@ public final class Gateway implements AutoCloseable
         final ConnectionLimits limits = new ConnectionLimits(settings.limits, gatewayCounters.bufferedBytes);
         final IdleConnections idle = new IdleConnections(limits);
         final SocketLoans<LentConnection> loans = new SocketLoans<>(settings.lendingInputsPerSecond(),
-            () -> new WorkerSockets(settings, limits, new FrameCapture(capture.createRing()), gatewayCounters),
-            counters);
+            () -> new WorkerSockets(
+            settings, limits, new FrameCapture(capture.createRing()), gatewayCounters, overload.workers), counters);
         final OutboundRing[] rings = new OutboundRing[settings.eventLoops];
         final EventLoopWaker[] wakers = new EventLoopWaker[settings.eventLoops];
         for (final EventExecutor eventLoop : eventLoops)
@@ -233,7 +232,7 @@ public final class Gateway implements AutoCloseable
         Preflight.checkTcpPort(host, port);
         final ChannelFuture bound = new ServerBootstrap()
             .group(eventLoops)
-            .channel(NioServerSocketChannel.class)
+            .channelFactory(PlayerChannel.Port::new)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.RECVBUF_ALLOCATOR,
                 new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_MAX))

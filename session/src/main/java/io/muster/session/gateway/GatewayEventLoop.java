@@ -30,6 +30,8 @@ final class GatewayEventLoop implements OutboundListener
     private static final int DRAIN_MAX = 1 << 16;
     /** A browser opens connections in advance. One without a request, or a read, for this time gives way. */
     private static final long INACTIVE_NS = TimeUnit.SECONDS.toNanos(1);
+    /** With fewer connections of its own, the loop checks all in one step, which saves most of its wake-ups. */
+    private static final int UNLENT_SLOW_MAX = 256;
 
     private final Consumer<Connection> sweep = this::sweep;
 
@@ -51,6 +53,8 @@ final class GatewayEventLoop implements OutboundListener
     private long sweepDueNs;
     private int sweepSteps;
     private long sweepStepMs;
+    /** True while the steps are long, since workers look after most connections. */
+    private boolean isSweepSlow;
     /** Null while this loop has no connections. */
     private ScheduledFuture<?> sweeps;
 
@@ -224,7 +228,7 @@ final class GatewayEventLoop implements OutboundListener
     /** The channel is closed. */
     void onChannelClosed(final Connection connection)
     {
-        LoopLoans.takeBack(connection);
+        loans.takeBack(connection);
         connections.onChannelClosed(connection);
         writer.notifyClosed(connection);
         connections.free(connection);
@@ -234,7 +238,7 @@ final class GatewayEventLoop implements OutboundListener
     void onError(final Connection connection, final Throwable cause)
     {
         clock.update();
-        LoopLoans.takeBack(connection);
+        loans.takeBack(connection);
         final RefusalCode code = errors.codeOf(cause);
         if (code == RefusalCode.NONE || !connection.isOpen)
         {
@@ -261,13 +265,18 @@ final class GatewayEventLoop implements OutboundListener
 
     private void startSweeps()
     {
-        if (sweeps == null && sweepStepMs > 0)
+        if (sweeps == null && sweepStepMs > 0 && connections.count() > 0)
         {
             final Runnable sweepAll = this::sweepAll;
             expectSweep();
             sweeps = eventLoop.scheduleWithFixedDelay(
-                () -> errors.attempt(sweepAll), sweepStepMs, sweepStepMs, TimeUnit.MILLISECONDS);
+                () -> errors.attempt(sweepAll), stepMs(), stepMs(), TimeUnit.MILLISECONDS);
         }
+    }
+
+    private long stepMs()
+    {
+        return isSweepSlow ? sweepStepMs * sweepSteps : sweepStepMs;
     }
 
     @Override
@@ -311,28 +320,32 @@ final class GatewayEventLoop implements OutboundListener
         {
             return connection;
         }
-        LoopLoans.takeBack(connection);
+        loans.takeBack(connection);
         return connections.open(connectionId);
     }
 
     private void expectSweep()
     {
         clock.update();
-        sweepDueNs = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(sweepStepMs);
+        sweepDueNs = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(stepMs());
     }
 
     private void sweepAll()
     {
         clock.update();
         lateness.onTimer(clock.nanoTime() - sweepDueNs, clock.nanoTime());
-        connections.sweep(sweepSteps, sweep);
+        connections.sweep(isSweepSlow ? 1 : sweepSteps, sweep);
         offers.loop().pollAll();
         flush();
         expectSweep();
-        if (connections.isEmpty())
+        final boolean mayBeSlow = connections.count() - loans.count() < Math.min(loans.count(), UNLENT_SLOW_MAX) &&
+            !offers.loop().hasPaths();
+        if (connections.count() == 0 || isSweepSlow != mayBeSlow)
         {
             sweeps.cancel(false);
             sweeps = null;
+            isSweepSlow = mayBeSlow;
+            startSweeps();
         }
     }
 

@@ -5,8 +5,11 @@ import io.muster.session.tls.TlsHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.unix.Socket;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import javax.net.ssl.SSLEngine;
+import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.function.Consumer;
 
@@ -17,7 +20,6 @@ import java.util.function.Consumer;
 final class LentConnection
 {
     final Connection connection;
-    final SocketChannel socket;
     /** Null without TLS. */
     final SSLEngine tls;
     /** Lets the event loop take the connection back. Any thread may call it. */
@@ -32,13 +34,31 @@ final class LentConnection
     /** True if TLS has failed, so that the connection must be closed. */
     boolean isBroken;
 
+    private final SocketChannel socket;
+    private final Socket nativeSocket;
+
     LentConnection(final Connection connection, final Consumer<LentConnection> onGivenBack)
     {
         this.connection = connection;
         this.onGivenBack = onGivenBack;
         socket = connection.socket();
+        nativeSocket = ((PlayerChannel)connection.channel).nativeSocketOrNull();
         final TlsHandler handler = connection.channel.pipeline().get(TlsHandler.class);
         tls = handler == null ? null : handler.engine();
+    }
+
+    /** Reads to the beginning of a direct buffer. Returns the number of bytes, or -1 at the end of the stream. */
+    int read(final UnsafeBuffer into) throws IOException
+    {
+        return nativeSocket == null ? socket.read(into.byteBuffer().clear()) :
+            nativeSocket.recvAddress(into.addressOffset(), 0, into.capacity());
+    }
+
+    /** Writes the beginning of a direct buffer. Returns the number of bytes that the socket has accepted. */
+    int write(final UnsafeBuffer from, final int length) throws IOException
+    {
+        return nativeSocket == null ? socket.write(from.byteBuffer().limit(length).position(0)) :
+            nativeSocket.sendAddress(from.addressOffset(), 0, length);
     }
 
     /** True if the pipeline has no bytes of a connection in either direction, so that a worker can continue. */

@@ -19,6 +19,7 @@ final class LoopLoans
     private final EventExecutor eventLoop;
     private final BatchClock clock;
     private final GatewayErrorHandler errors;
+    private int count;
 
     LoopLoans(
         final SocketLoans<LentConnection> loans,
@@ -30,6 +31,12 @@ final class LoopLoans
         this.eventLoop = eventLoop;
         this.clock = clock;
         this.errors = errors;
+    }
+
+    /** Returns the number of lent connections. */
+    int count()
+    {
+        return count;
     }
 
     /** Notes a request of the agent. The frames before it are not written yet. */
@@ -49,20 +56,23 @@ final class LoopLoans
             if (connection.lent == null && connection.mark != 0 && LentConnection.isAtRest(connection))
             {
                 connection.channel.config().setAutoRead(false);
+                count++;
                 connection.lent = new LentConnection(connection, givenBack);
                 connection.lent.loan =
                     loans.offer(connection.lent, terms, connection.inputSeq, connection.mark, clock.nanoTime());
+                ((PlayerChannel)connection.channel).loan = connection.lent.loan;
             }
         }
     }
 
     /** Ends the loan of a connection, if it has one. The frames that the worker has left may close the connection. */
-    static void takeBack(final Connection connection)
+    void takeBack(final Connection connection)
     {
         final LentConnection lent = connection.lent;
         if (lent != null)
         {
             connection.lent = null;
+            count--;
             lent.loan.takeBack();
             lent.resume();
         }

@@ -4,10 +4,12 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.PlayerHeartbeatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.node.time.RunClock;
 import io.muster.session.frame.FrameCapture;
 import io.muster.session.frame.PlayFrames;
 import io.muster.session.limit.ConnectionLimits;
 import io.muster.session.loan.SocketAccess;
+import io.muster.session.overload.WorkerLoad;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.agrona.DirectBuffer;
@@ -37,19 +39,21 @@ final class WorkerSockets implements SocketAccess<LentConnection>
     private static final int RECORD_BYTES = 40 * 1024;
     private static final long SILENCE_NS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final ByteBuffer received = ByteBuffer.allocateDirect(READ_BYTES);
-    private final ByteBuffer record;
-    private final UnsafeBuffer plain;
-    private final ByteBuffer outgoing = ByteBuffer.allocateDirect(WRITE_BYTES);
-    private final ByteBuf framed = Unpooled.wrappedBuffer(outgoing).clear();
-    private final UnsafeBuffer framedBytes = new UnsafeBuffer(outgoing);
+    private final UnsafeBuffer received = direct(READ_BYTES);
+    private final UnsafeBuffer record = direct(RECORD_BYTES);
+    private final UnsafeBuffer outgoing = direct(WRITE_BYTES);
+    /** The same memory, with the end of the appended frames. */
+    private final ByteBuf framed = Unpooled.wrappedBuffer(outgoing.byteBuffer()).clear();
     private final Heartbeats heartbeats = new Heartbeats();
     private final FrameAdmission admission;
     private final FrameCapture capture;
     private final GatewayCounters counters;
+    private final WorkerLoad load;
     private final int frameBytesMax;
     private final long silenceNsMax;
     private long readNs;
+    private boolean isInBatch;
+    private long batchStartNs;
     private int framesReceived;
     private int framesSent;
     private int bytesSent;
@@ -58,10 +62,11 @@ final class WorkerSockets implements SocketAccess<LentConnection>
         final GatewaySettings settings,
         final ConnectionLimits limits,
         final FrameCapture capture,
-        final GatewayCounters counters)
+        final GatewayCounters counters,
+        final WorkerLoad load)
     {
-        record = settings.tlsCertFile == null ? null : ByteBuffer.allocateDirect(RECORD_BYTES);
-        plain = new UnsafeBuffer(record == null ? received : record);
+        this.load = load;
+        load.addWorker();
         admission = new FrameAdmission(settings, limits);
         this.capture = capture;
         this.counters = counters;
@@ -69,11 +74,17 @@ final class WorkerSockets implements SocketAccess<LentConnection>
         silenceNsMax = Math.min(SILENCE_NS_MAX, settings.heartbeatIntervalNs);
     }
 
+    private static UnsafeBuffer direct(final int bytes)
+    {
+        return new UnsafeBuffer(ByteBuffer.allocateDirect(bytes));
+    }
+
     @Override
     public boolean read(final LentConnection lent, final long instanceId, final MessageHandler frames, final long nowNs)
     {
         final Connection connection = lent.connection;
         readNs = nowNs;
+        beginBatch();
         // The event loop pauses a connection above its limits, and keeps a silent one alive.
         if (!admission.isReadDue(connection, nowNs) ||
             Math.max(nowNs - connection.receivedNs, nowNs - connection.sentNs) > silenceNsMax)
@@ -87,11 +98,12 @@ final class WorkerSockets implements SocketAccess<LentConnection>
         }
         admission.chargeRead(connection, bytes, nowNs);
         final boolean isDecrypted = lent.tls == null || decrypt(lent, bytes);
-        final int end = lent.tls == null ? bytes : record.position();
-        final int handled = handle(connection, instanceId, frames, end);
+        final UnsafeBuffer plain = lent.tls == null ? received : record;
+        final int end = lent.tls == null ? bytes : record.byteBuffer().position();
+        final int handled = handle(connection, instanceId, frames, plain, end);
         if (handled < end)
         {
-            lent.unread = copyOf(plain.byteBuffer().limit(end).position(handled));
+            lent.unread = copyOf(plain, handled, end);
         }
         final boolean isReplied = !connection.isHeartbeatPending ||
             append(lent, heartbeats.next(connection), Heartbeats.BYTES) && write(lent);
@@ -103,7 +115,7 @@ final class WorkerSockets implements SocketAccess<LentConnection>
     {
         try
         {
-            return lent.socket.read(received.clear());
+            return lent.read(received);
         }
         catch (final IOException ex)
         {
@@ -114,17 +126,17 @@ final class WorkerSockets implements SocketAccess<LentConnection>
     /** Decrypts to {@link #record}. Returns false if the event loop must continue. */
     private boolean decrypt(final LentConnection lent, final int bytes)
     {
-        received.limit(bytes).position(0);
-        record.clear();
+        final ByteBuffer from = received.byteBuffer().limit(bytes).position(0);
+        final ByteBuffer to = record.byteBuffer().clear();
         try
         {
-            while (received.hasRemaining())
+            while (from.hasRemaining())
             {
-                final SSLEngineResult result = lent.tls.unwrap(received, record);
+                final SSLEngineResult result = lent.tls.unwrap(from, to);
                 if (result.getStatus() != SSLEngineResult.Status.OK || result.bytesConsumed() == 0 ||
                     result.getHandshakeStatus() != SSLEngineResult.HandshakeStatus.NOT_HANDSHAKING)
                 {
-                    lent.undecrypted = copyOf(received);
+                    lent.undecrypted = copyOf(received, from.position(), bytes);
                     return false;
                 }
             }
@@ -138,7 +150,12 @@ final class WorkerSockets implements SocketAccess<LentConnection>
     }
 
     /** Returns the offset of the first frame that is left to the event loop. */
-    private int handle(final Connection connection, final long instanceId, final MessageHandler frames, final int end)
+    private int handle(
+        final Connection connection,
+        final long instanceId,
+        final MessageHandler frames,
+        final UnsafeBuffer plain,
+        final int end)
     {
         final Framing framing = connection.framing;
         int at = 0;
@@ -191,13 +208,14 @@ final class WorkerSockets implements SocketAccess<LentConnection>
     @Override
     public boolean append(final LentConnection lent, final DirectBuffer frame, final int length)
     {
+        beginBatch();
         if (framed.writableBytes() < Framing.HEAD_BYTES + length && !write(lent))
         {
             return false;
         }
         final Connection connection = lent.connection;
         connection.framing.putHeader(framed, length);
-        framedBytes.putBytes(framed.writerIndex(), frame, 0, length);
+        outgoing.putBytes(framed.writerIndex(), frame, 0, length);
         framed.writerIndex(framed.writerIndex() + length);
         connection.sentNs = readNs;
         capture.onSent(connection.id, connection.userId(), frame, 0, length);
@@ -209,49 +227,71 @@ final class WorkerSockets implements SocketAccess<LentConnection>
     @Override
     public boolean write(final LentConnection lent)
     {
-        outgoing.limit(framed.writerIndex()).position(0);
+        final UnsafeBuffer bytes = lent.tls == null ? outgoing : record;
+        final int length = lent.tls == null ? framed.writerIndex() : encrypt(lent);
         framed.clear();
-        final ByteBuffer bytes = lent.tls == null ? outgoing : encrypt(lent);
+        int written = 0;
         try
         {
-            lent.socket.write(bytes);
+            written = lent.write(bytes, length);
         }
         catch (final IOException ex)
         {
             // Netty reports the error when it writes the rest.
         }
-        lent.unwritten = bytes.hasRemaining() ? copyOf(bytes) : null;
-        outgoing.clear();
-        return lent.unwritten == null && !lent.isBroken;
+        if (written < length)
+        {
+            lent.unwritten = copyOf(bytes, written, length);
+        }
+        return written == length && !lent.isBroken;
     }
 
-    /** The engine may put a record of its own first, such as the reply to a change of keys. */
-    private ByteBuffer encrypt(final LentConnection lent)
+    /** Returns the length in {@link #record}. The engine may put a record of its own first, as for a change of keys. */
+    private int encrypt(final LentConnection lent)
     {
-        record.clear();
+        final ByteBuffer from = outgoing.byteBuffer().limit(framed.writerIndex()).position(0);
+        final ByteBuffer to = record.byteBuffer().clear();
         try
         {
-            while (outgoing.hasRemaining() && !lent.isBroken)
+            while (from.hasRemaining() && !lent.isBroken)
             {
-                lent.isBroken = lent.tls.wrap(outgoing, record).bytesProduced() == 0;
+                lent.isBroken = lent.tls.wrap(from, to).bytesProduced() == 0;
             }
         }
         catch (final SSLException ex)
         {
             lent.isBroken = true;
         }
-        return record.flip();
+        return to.position();
     }
 
-    private static ByteBuf copyOf(final ByteBuffer rest)
+    private static ByteBuf copyOf(final UnsafeBuffer buffer, final int start, final int end)
     {
-        return Unpooled.buffer(rest.remaining()).writeBytes(rest);
+        final byte[] rest = new byte[end - start];
+        buffer.getBytes(start, rest);
+        return Unpooled.wrappedBuffer(rest);
+    }
+
+    private void beginBatch()
+    {
+        if (!isInBatch)
+        {
+            isInBatch = true;
+            batchStartNs = RunClock.INSTANCE.nanoTime();
+            capture.beginBatch();
+        }
     }
 
     @Override
     public void endBatch()
     {
-        capture.beginBatch();
+        if (!isInBatch)
+        {
+            return;
+        }
+        isInBatch = false;
+        load.add(RunClock.INSTANCE.nanoTime() - batchStartNs);
+        capture.flush();
         counters.framesReceived.getAndAdd(framesReceived);
         counters.framesSent.getAndAdd(framesSent);
         counters.bytesSent.getAndAdd(bytesSent);

@@ -64,12 +64,18 @@ public final class Loan<C> implements LentSocket
     /** Ends the loan. Called once, by the event loop, which owns the connection again afterwards. */
     public void takeBack()
     {
+        revoke();
+        loans.withdraw(this);
+        loans.counters.lent.decrement();
+    }
+
+    /** Keeps the worker from any further read or write. */
+    public void revoke()
+    {
         while ((int)STATE.compareAndExchange(this, IDLE, ENDED) == LOCKED)
         {
             Thread.yield();
         }
-        loans.withdraw(this);
-        loans.counters.lent.decrement();
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.muster.session.overload;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The share of its time in which one event loop works. A loop is punctual until it is saturated, and a seat cannot be
- * taken back, so {@link LoopLateness} alone would admit too many players.
+ * The share of its time in which one event loop works, with the {@link WorkerLoad} of lent sockets. A loop is punctual
+ * until it is saturated, and a seat cannot be taken back, so {@link LoopLateness} alone would admit too many players.
  */
 public final class LoopLoad
 {
@@ -15,6 +15,7 @@ public final class LoopLoad
     private final Overload overload;
     private long windowStartNs;
     private long idleNs;
+    private long workersNs;
     private long lastBusyPercent;
 
     public LoopLoad(final Overload overload, final long nowNs)
@@ -30,7 +31,9 @@ public final class LoopLoad
         final long elapsedNs = nowNs - windowStartNs;
         if (elapsedNs >= WINDOW_NS)
         {
-            final long busyPercent = 100 * (elapsedNs - idleNs) / elapsedNs;
+            final long earlierWorkersNs = workersNs;
+            workersNs = overload.workers.busyNs();
+            final long busyPercent = 100 * (elapsedNs - idleNs + workersNs - earlierWorkersNs) / elapsedNs;
             // One pause or burst of a quiet loop is no overload.
             if (busyPercent > BUSY_PERCENT_MAX && lastBusyPercent > BUSY_PERCENT_MAX / 2)
             {

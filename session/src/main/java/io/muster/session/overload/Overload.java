@@ -3,6 +3,8 @@ package io.muster.session.overload;
 /** The last times at which an event loop was half full and overloaded. The loops write, and the agent reads. */
 public final class Overload
 {
+    public final WorkerLoad workers = new WorkerLoad();
+
     private static final long NEVER = Long.MIN_VALUE;
 
     private final boolean isWatched;
