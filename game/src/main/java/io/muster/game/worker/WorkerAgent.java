@@ -58,6 +58,7 @@ public final class WorkerAgent implements Agent
     private final SlowestInstances slowest = new SlowestInstances();
     private long windowEndNs;
     private long tickedNs;
+    private long publishedBytes;
     private TickPace pace = new TickPace();
     /** The time of the next tick. Other threads read it. */
     private volatile long dueNs;
@@ -209,9 +210,10 @@ public final class WorkerAgent implements Agent
             return packets + ticks;
         }
         // Work wakes the other threads of the process. Ticks that have used only borrowed sockets leave them nothing.
-        final boolean hasLeftWork =
-            channel.toPlayers().size() > 0 || channel.commands().size() > 0 || events.hasManyWaiting();
-        return packets + (ticks > 0 && clearedNs - dueNs >= 0 || hasLeftWork ? 1 : 0);
+        final long earlierBytes = publishedBytes;
+        publishedBytes = channel.toPlayers().producerPosition() + channel.commands().producerPosition();
+        final boolean hasMore = ticks > 0 && (clearedNs - dueNs >= 0 || events.hasManyWaiting());
+        return packets + (hasMore || publishedBytes != earlierBytes ? 1 : 0);
     }
 
     private int tick(final long nowNs, final long clearedNs)
