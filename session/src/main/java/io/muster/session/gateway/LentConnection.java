@@ -97,6 +97,8 @@ final class LentConnection
         if (undecrypted != null)
         {
             meter.fireChannelRead(undecrypted);
+            // The engine may have an alert or a reply to close_notify, of which the handler has seen no sign.
+            connection.channel.flush();
         }
         if (unread != null || undecrypted != null)
         {
