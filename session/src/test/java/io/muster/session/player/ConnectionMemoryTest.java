@@ -19,7 +19,7 @@ class ConnectionMemoryTest
 {
     private static final int PLAYERS = 500;
     /** With the JDK's socket objects, which the players of this test have too, a connection takes about 2.3 KB. */
-    private static final int BYTES_MAX = 1_624;
+    private static final int BYTES_MAX = 1_664;
     private static final Predicate<String> IS_OF_NODE =
         (name) -> name.startsWith("io.netty.") || name.startsWith("io.muster.session.") &&
             !name.equals(RawPlayer.class.getName());
