@@ -203,6 +203,12 @@ final class WorkerFixture
         work();
     }
 
+    /** Advances the clock, and runs no duty cycle. */
+    void skip(final int ms)
+    {
+        nowNs += TimeUnit.MILLISECONDS.toNanos(ms);
+    }
+
     /** Returns and removes the commands that the worker has sent to the master. */
     List<String> commands()
     {
