@@ -1,5 +1,12 @@
 package io.muster.game.worker;
 
+import io.muster.codecs.AssignStandbyEncoder;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.StandbyAckEncoder;
+import io.muster.codecs.StandbyStepsDecoder;
+import io.muster.codecs.frame.FrameSchema;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.saved.SaveAgent;
@@ -8,11 +15,13 @@ import io.muster.game.spool.FaultyDisk;
 import io.muster.game.worker.FakeLender.Socket;
 import io.muster.node.play.LocalPeers;
 import io.muster.node.status.Counters;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class BorrowedSocketsTest
 {
     private static final int NODE = 1;
+    private static final int STANDBY_NODE = 2;
     private static final long INSTANCE = 7;
     private static final long ADA = 500;
     private static final long BOB = 501;
@@ -39,14 +49,24 @@ class BorrowedSocketsTest
         {
             return new ScriptedGame();
         }
+
+        @Override
+        public boolean wantsStandby()
+        {
+            return name.equals("paired");
+        }
     }
 
     private final WorkerFixture node = new WorkerFixture(WorkerFixture.LIMITS, new Type("at-10", 10, 2, false),
-        new Type("at-20", 20, 2, false), new Type("at-30", 30, 2, false), new Type("durable", 10, 2, true));
+        new Type("at-20", 20, 2, false), new Type("at-30", 30, 2, false), new Type("durable", 10, 2, true),
+        new Type("paired", 10, 2, false));
     private final FakeLender lender = new FakeLender(node::epochMs);
     private final List<String> packets = new ArrayList<>();
     private final SaveAgent disk;
-    private boolean isDiskStalled;
+    /** True while neither the disk nor the standby takes steps. */
+    private boolean isStalled;
+    private long stepsSent;
+    private long stepsApplied;
 
     BorrowedSocketsTest(@TempDir final Path folder)
     {
@@ -57,6 +77,7 @@ class BorrowedSocketsTest
         local.lendBy(() -> lender);
         node.worker.join(local);
         node.startMs = 1;
+        node.summary = this::summaryOf;
     }
 
     @Test
@@ -149,7 +170,7 @@ class BorrowedSocketsTest
     }
 
     @ParameterizedTest
-    @CsvSource({ "at-10, 9", "at-10, 1", "durable, 9", "durable, 1" })
+    @CsvSource({ "at-10, 9", "at-10, 1", "durable, 9", "durable, 1", "paired, 9", "paired, 1" })
     void shouldSendWhatNoSocketTakesToTheSessionNode(final String game, final int deliveries)
     {
         start(game);
@@ -167,19 +188,20 @@ class BorrowedSocketsTest
             packets.stream().filter((it) -> !toBob.contains(it)).toList());
     }
 
-    @Test
-    void shouldWriteHeldOutputsOnlyOnceTheDiskHasTheirSteps()
+    @ParameterizedTest
+    @ValueSource(strings = { "durable", "paired" })
+    void shouldWriteHeldOutputsOnlyOnceTheDiskOrTheStandbyHasTheirSteps(final String game)
     {
-        start("durable");
+        start(game);
         final List<Socket> sockets = List.of(lend(ADA), lend(BOB));
-        isDiskStalled = true;
+        isStalled = true;
         write(sockets.getFirst(), ADA, 2, "b2");
         run(100);
         write(sockets.getLast(), BOB, 2, "b3");
         run(100);
         sockets.forEach((socket) -> assertEquals(List.of(), socket.written));
 
-        isDiskStalled = false;
+        isStalled = false;
         run(10);
 
         sockets.forEach((socket) -> assertEquals(List.of("2 b2", "3 b3"), socket.written));
@@ -221,6 +243,12 @@ class BorrowedSocketsTest
     private void start(final String game)
     {
         node.start(INSTANCE, game, 2);
+        if (game.equals("paired"))
+        {
+            node.event(new AssignStandbyEncoder()
+                .wrapAndApplyHeader(node.messages.buffer, 0, new MessageHeaderEncoder())
+                .instanceId(INSTANCE).epoch(1).nodeId(STANDBY_NODE).limit());
+        }
         for (final long userId : List.of(ADA, BOB))
         {
             node.offer(INSTANCE, userId, (int)(userId - ADA), "user");
@@ -266,9 +294,35 @@ class BorrowedSocketsTest
             {
                 assertFalse(lender.isWriting(), "no socket stays locked");
                 node.commands();
-                packets.addAll(node.packets());
+                node.packets().stream().filter((it) -> it.startsWith(NODE + " ")).forEach(packets::add);
             }
-            while (node.worker.doWork() > 0 || !isDiskStalled && disk.doWork() > 0);
+            while (node.worker.doWork() > 0 || !isStalled && (disk.doWork() > 0 || applySteps()));
         }
+    }
+
+    private String summaryOf(final DirectBuffer packet, final int offset)
+    {
+        if (FrameSchema.templateId(packet, offset) == StandbyStepsDecoder.TEMPLATE_ID)
+        {
+            final StandbyStepsDecoder steps =
+                new StandbyStepsDecoder().wrapAndApplyHeader(packet, offset, new MessageHeaderDecoder());
+            stepsSent = Math.max(stepsSent, steps.position() + steps.bytesLength());
+        }
+        return MessageSummary.of(packet, offset);
+    }
+
+    /** Replies as the standby does. Returns false if there are no new steps. */
+    private boolean applySteps()
+    {
+        if (stepsApplied == stepsSent)
+        {
+            return false;
+        }
+        stepsApplied = stepsSent;
+        node.packet(STANDBY_NODE, new StandbyAckEncoder()
+            .wrapAndApplyHeader(node.messages.buffer, 0, new MessageHeaderEncoder()).instanceId(INSTANCE).epoch(1)
+            .receivedPosition(stepsSent).appliedPosition(stepsSent).isComplete(BooleanType.TRUE)
+            .isDiverged(BooleanType.FALSE).limit());
+        return true;
     }
 }
