@@ -55,6 +55,8 @@ public final class ScriptedMaster
 
     /** The session node that SeatAttached names. */
     public int frontNodeId;
+    /** The tick of outputs. */
+    public long tick = 12;
 
     public ScriptedMaster(final FakeBackend backend)
     {
@@ -281,7 +283,7 @@ public final class ScriptedMaster
         final byte[] bytes = payload.getBytes(StandardCharsets.US_ASCII);
         final int at = new SeatOutputEncoder().wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).userId(userId).eventSeq(packetEventSeq)
-            .outputSeq(outputSeq).ackedInputSeq(3).tick(12).limit();
+            .outputSeq(outputSeq).ackedInputSeq(3).tick(tick).limit();
         buffer.putShort(at, (short)bytes.length, ByteOrder.LITTLE_ENDIAN); // An encoder rejects too long payloads.
         buffer.putBytes(at + Short.BYTES, bytes);
         backend.enqueuePacket(buffer, SeatOutputEncoder.BLOCK_LENGTH + Short.BYTES + bytes.length);

@@ -67,6 +67,11 @@ public final class SessionFixture implements AutoCloseable
 
     public SessionFixture(final WebSite siteOrNull, final String... overrides)
     {
+        this(siteOrNull, Capture.DISABLED, overrides);
+    }
+
+    public SessionFixture(final WebSite siteOrNull, final Capture capture, final String... overrides)
+    {
         final Map<String, String> values = new HashMap<>();
         values.put("session.keyFile", "unused");
         for (int i = 0; i < overrides.length; i += 2)
@@ -78,7 +83,7 @@ public final class SessionFixture implements AutoCloseable
         all.validate();
 
         gateway = new Gateway(settings.gateway, settings.gateway.certificate((warning) -> {}), nowNs::get,
-            new TickPace(), counters, Capture.DISABLED, failures::add, failures::add);
+            new TickPace(), counters, capture, failures::add, failures::add);
         gateway.start(siteOrNull, (warning) -> {});
         agent = new SessionAgent(
             settings,
