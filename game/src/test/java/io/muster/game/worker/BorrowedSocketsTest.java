@@ -162,6 +162,7 @@ class BorrowedSocketsTest
             case VACATED_SEAT -> node.vacate(INSTANCE, ADA);
             case STOPPED_INSTANCE -> node.stop(INSTANCE);
             case FAILED_GAME -> write(socket, ADA, 2, "x");
+            default -> throw new AssertionError(ending);
         }
         run(2_000);
 
