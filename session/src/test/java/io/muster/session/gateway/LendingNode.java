@@ -50,7 +50,7 @@ final class LendingNode implements AutoCloseable
     final SocketLoans<?> loans;
     final SocketLender lender;
 
-    private final List<Seat> seats = new ArrayList<>();
+    private final List<LentSeat> seats = new ArrayList<>();
     private final Wire wire;
 
     /** @param overrides names and values of settings, alternating. */
@@ -79,9 +79,9 @@ final class LendingNode implements AutoCloseable
     }
 
     /** Returns a player with an attached seat. */
-    Seat seat()
+    LentSeat seat()
     {
-        final Seat seat = new Seat(500 + seats.size());
+        final LentSeat seat = new LentSeat(500 + seats.size());
         seats.add(seat);
         return seat;
     }
@@ -94,7 +94,7 @@ final class LendingNode implements AutoCloseable
     }
 
     /** A player, and the worker's side of its seat. Both ends fail at once at a number that is out of order. */
-    final class Seat
+    final class LentSeat
     {
         final WireClient client = new WireClient(wire, node, wire.hasTls() ? certificate.trusting() : null);
         /** All that the player has received apart from outputs, and all other packets and commands of its user. */
@@ -114,7 +114,7 @@ final class LendingNode implements AutoCloseable
         private final MessageHandler packets = (type, buffer, offset, length) -> onPacket(buffer, offset);
         private final Delivery delivery = new Delivery();
 
-        private Seat(final long userId)
+        private LentSeat(final long userId)
         {
             this.userId = userId;
             client.send(PlayerFrameEncoder.login(userId, "user-" + userId));
@@ -161,7 +161,7 @@ final class LendingNode implements AutoCloseable
         }
 
         /** Borrows the socket of a connection that is at rest. */
-        Seat borrow()
+        LentSeat borrow()
         {
             ask();
             await(() -> socket != null && outputsReceived == outputsSent);

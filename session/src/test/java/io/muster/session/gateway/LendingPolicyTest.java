@@ -4,7 +4,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PlayerNumberingEncoder;
 import io.muster.codecs.SessionNumberingDecoder;
 import io.muster.session.SessionFixture;
-import io.muster.session.gateway.LendingNode.Seat;
+import io.muster.session.gateway.LendingNode.LentSeat;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class LendingPolicyTest
     void shouldLendOnlyWhileTheNodeIsBusy() throws Exception
     {
         lending = new LendingNode(Wire.TCP, directory, "session.gather", "20ms");
-        final Seat seat = lending.seat();
+        final LentSeat seat = lending.seat();
         endWindowWith(seat, 74);
         expectNoLoan(seat);
 
@@ -44,7 +44,7 @@ class LendingPolicyTest
         assertFalse(lending.lender.isLending());
     }
 
-    private void endWindowWith(final Seat seat, final int inputs)
+    private void endWindowWith(final LentSeat seat, final int inputs)
     {
         seat.client.send(Stream.generate(seat::nextInput).limit(inputs).toArray(byte[][]::new));
         seat.await(() -> seat.inputsReceived == seat.inputsSent);
@@ -56,7 +56,7 @@ class LendingPolicyTest
     void shouldLendNothingWithoutGathering() throws Exception
     {
         lending = new LendingNode(Wire.TCP, directory, "session.gather", "0ms");
-        final Seat seat = lending.seat();
+        final LentSeat seat = lending.seat();
 
         endWindowWith(seat, 1_000);
 
@@ -77,7 +77,7 @@ class LendingPolicyTest
     void shouldNotLendASeatThatSendsNoInputs() throws Exception
     {
         lending = new LendingNode(Wire.TCP, directory);
-        final Seat seat = lending.seat();
+        final LentSeat seat = lending.seat();
 
         for (int tick = 0; tick < 6; tick++)
         {
@@ -93,7 +93,7 @@ class LendingPolicyTest
     void shouldLendNoMoreOnceAPlayerHasAcceptedDatagrams() throws Exception
     {
         lending = new LendingNode(Wire.TCP, directory, "session.datagrams", "true");
-        final Seat seat = lending.seat().borrow();
+        final LentSeat seat = lending.seat().borrow();
         final UnsafeBuffer numbering = new UnsafeBuffer(new byte[16]);
         new PlayerNumberingEncoder().wrapAndApplyHeader(numbering, 0, new MessageHeaderEncoder()).nextSeq(1);
 
@@ -104,7 +104,7 @@ class LendingPolicyTest
     }
 
     /** The agent would ask after the third tick, and the later ticks pass the event loop after that. */
-    private void expectNoLoan(final Seat seat)
+    private void expectNoLoan(final LentSeat seat)
     {
         final long loans = lending.node.count("socket_loans_total");
         IntStream.range(0, 6).forEach((tick) -> seat.play());

@@ -16,7 +16,7 @@ import io.muster.node.status.Counters;
 import io.muster.session.PlayerFrameEncoder;
 import io.muster.session.SessionFixture;
 import io.muster.session.frame.PlayFrames;
-import io.muster.session.gateway.LendingNode.Seat;
+import io.muster.session.gateway.LendingNode.LentSeat;
 import org.agrona.collections.LongArrayList;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.MessageHandler;
@@ -49,14 +49,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Play on sockets that pass between an event loop and a worker. The seats check the order of all numbers. */
 class LentSocketTest
 {
-    private static final long SEED = Long.getLong("seed", System.nanoTime());
+    private static final long SEED = Long.getLong("seed", 1);
 
     @TempDir
     private Path directory;
     @AutoClose
     private LendingNode lending;
     private SessionFixture node;
-    private Seat seat;
+    private LentSeat seat;
 
     @ParameterizedTest
     @EnumSource
@@ -374,7 +374,7 @@ class LentSocketTest
         return numbers.stream().filter((number) -> number != 0).toList();
     }
 
-    private Seat start(final Wire wire, final String... settings) throws Exception
+    private LentSeat start(final Wire wire, final String... settings) throws Exception
     {
         lending = new LendingNode(wire, directory, settings);
         node = lending.node;

@@ -4,7 +4,7 @@ import io.muster.codecs.DetachSeatDecoder;
 import io.muster.codecs.SeatAckDecoder;
 import io.muster.codecs.SessionNodesDecoder;
 import io.muster.session.PlayerFrameEncoder;
-import io.muster.session.gateway.LendingNode.Seat;
+import io.muster.session.gateway.LendingNode.LentSeat;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,7 +29,7 @@ class LoanEndTest
     private static final String DETACHED = "packet " + DetachSeatDecoder.TEMPLATE_ID;
 
     /** @param expected the beginning of an event that shows the treatment. */
-    private record Cause(String name, boolean isPossible, String expected, Consumer<Seat> action)
+    private record Cause(String name, boolean isPossible, String expected, Consumer<LentSeat> action)
     {
         boolean isFatal()
         {
@@ -44,8 +44,8 @@ class LoanEndTest
         try (LendingNode lending = new LendingNode(wire, directory, "session.playRate", "20",
             "session.checkInRate", "100"))
         {
-            Seat never = null;
-            Seat seat = null;
+            LentSeat never = null;
+            LentSeat seat = null;
             for (final Cause cause : causes(wire).stream().filter(Cause::isPossible).toList())
             {
                 never = isUsable(never) ? never : lending.seat();
@@ -60,7 +60,7 @@ class LoanEndTest
     }
 
     /** Handshakes are slow, so a player serves for several causes. */
-    private static boolean isUsable(final Seat seat)
+    private static boolean isUsable(final LentSeat seat)
     {
         return seat != null && !seat.client.isEnded() && seat.inputsReceived == seat.inputsSent;
     }
@@ -72,7 +72,7 @@ class LoanEndTest
     {
         try (LendingNode lending = new LendingNode(wire, directory))
         {
-            final Seat seat = lending.seat();
+            final LentSeat seat = lending.seat();
             for (final boolean isLastRecord : new boolean[]{ true, false, true })
             {
                 (seat.socket == null ? seat.borrow() : seat).client.write(
@@ -126,30 +126,30 @@ class LoanEndTest
             new Cause("reset", true, DETACHED, (it) -> it.client.reset()));
     }
 
-    private static Consumer<Seat> amid(final byte[] message)
+    private static Consumer<LentSeat> amid(final byte[] message)
     {
         return (seat) -> seat.client.send(seat.nextInput(), message, seat.nextInput());
     }
 
-    private static Consumer<Seat> amidFrames(final byte[] bytes)
+    private static Consumer<LentSeat> amidFrames(final byte[] bytes)
     {
         return (seat) -> seat.client.write(seat.client.encrypt(
             join(seat.client.frame(seat.nextInput()), bytes, seat.client.frame(seat.nextInput()))));
     }
 
-    private static byte[] nextRecord(final Seat seat)
+    private static byte[] nextRecord(final LentSeat seat)
     {
         return seat.client.encrypt(seat.client.frame(seat.nextInput()));
     }
 
-    private static List<String> treatmentOf(final Cause cause, final LendingNode lending, final Seat seat)
+    private static List<String> treatmentOf(final Cause cause, final LendingNode lending, final LentSeat seat)
     {
         return assertDoesNotThrow(() -> observe(cause, lending, seat),
             () -> cause.name + " after " + seat.loansEnded + " loans: " + seat.events);
     }
 
     /** The events of the player and of the backend interleave by chance, so they are sorted. */
-    private static List<String> observe(final Cause cause, final LendingNode lending, final Seat seat)
+    private static List<String> observe(final Cause cause, final LendingNode lending, final LentSeat seat)
     {
         seat.events.clear();
         final long framesBefore = lending.node.count("frames_received_total");

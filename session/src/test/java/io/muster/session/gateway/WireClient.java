@@ -1,6 +1,5 @@
 package io.muster.session.gateway;
 
-import java.util.concurrent.Callable;
 import io.muster.session.PlayerFrameEncoder;
 import io.muster.session.SessionFixture;
 import org.agrona.CloseHelper;
@@ -19,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
