@@ -91,6 +91,12 @@ final class ArenaPlayer
         onShown(moves, nowNs);
     }
 
+    void onFiguresSeen(final int figures)
+    {
+        counts.views++;
+        counts.figuresSeen += figures;
+    }
+
     private void onShown(final long moves, final long nowNs)
     {
         if (moves > shown + pending())

@@ -28,6 +28,8 @@ final class ColyseusServer
         "@colyseus/bun-websockets@0.17.11", "@colyseus/schema@4.0.31", "express@5.3.0");
     private static final String SERVER = "colyseus-server.mjs";
     private static final String ARENA = "colyseus-arena.mjs";
+    private static final String MEADOW = "colyseus-meadow.mjs";
+    private static final String GRID = "colyseus-grid.mjs";
     private static final String HERD = "colyseus-herd.mjs";
     private static final int NODE_VERSION_MIN = 22;
     private static final int INSTALL_TIMEOUT_S = 180;
@@ -83,7 +85,7 @@ final class ColyseusServer
             run(command);
             Files.writeString(installed, packages);
         }
-        for (final String name : List.of(SERVER, ARENA, HERD))
+        for (final String name : List.of(SERVER, ARENA, MEADOW, GRID, HERD))
         {
             try (InputStream script = ColyseusServer.class.getResourceAsStream(name))
             {
@@ -120,9 +122,9 @@ final class ColyseusServer
         return Files.readString(log);
     }
 
-    ProcessBuilder command(final BenchCertificate tlsOrNull) throws IOException
+    ProcessBuilder command(final PlayServer server, final BenchCertificate tlsOrNull) throws IOException
     {
-        final List<String> command = new ArrayList<>(List.of(runtime(), SERVER, ARENA));
+        final List<String> command = new ArrayList<>(List.of(runtime(), SERVER, server.playsMeadow() ? MEADOW : ARENA));
         if (tlsOrNull != null)
         {
             command.addAll(List.of(tlsOrNull.certFile.toString(), tlsOrNull.keyFile.toString()));
@@ -148,20 +150,20 @@ final class ColyseusServer
         return builder;
     }
 
-    static URI reserve(final int port, final int room, final int seat) throws IOException
+    /** All requests share one factory of sockets. Otherwise each would need a handshake, which stalls the players. */
+    static ReferenceArenaClient.SeatReservation matchmaker(final SSLContext tlsOrNull)
     {
-        return reserve(port, room, seat, null);
-    }
-
-    static URI reserve(final int port, final int room, final int seat, final SSLContext tlsOrNull) throws IOException
-    {
-        final String address = (tlsOrNull == null ? "" : "s") + "://127.0.0.1:" + port;
-        final JsonNode reply = JSON.readTree(HttpCaller.of(RESERVE_TIMEOUT_MS).withTrust(tlsOrNull).send(
-            "http" + address + "/matchmake/joinOrCreate/arena",
-            Map.of("Content-Type", "application/json"),
-            JSON.writeValueAsBytes(Map.of("room", "room-" + room, "seat", seat))).body());
-        return URI.create("ws" + address + "/" + reply.path("processId").asText() + "/" +
-            reply.path("roomId").asText() + "?sessionId=" + reply.path("sessionId").asText());
+        final HttpCaller caller = new HttpCaller(RESERVE_TIMEOUT_MS, RESERVE_TIMEOUT_MS, null, Integer.MAX_VALUE,
+            tlsOrNull == null ? null : tlsOrNull.getSocketFactory());
+        return (port, room, seat) ->
+        {
+            final String address = (tlsOrNull == null ? "" : "s") + "://127.0.0.1:" + port;
+            final JsonNode reply = JSON.readTree(caller.send("http" + address + "/matchmake/joinOrCreate/arena",
+                Map.of("Content-Type", "application/json"),
+                JSON.writeValueAsBytes(Map.of("room", "room-" + room, "seat", seat))).body());
+            return URI.create("ws" + address + "/" + reply.path("processId").asText() + "/" +
+                reply.path("roomId").asText() + "?sessionId=" + reply.path("sessionId").asText());
+        };
     }
 
     @Override

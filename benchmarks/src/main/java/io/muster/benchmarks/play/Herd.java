@@ -76,14 +76,14 @@ public final class Herd extends TypedGame<Herd.Pasture>
     }
 
     /** Returns a coordinate after a step that is never zero, and that turns back at the border. */
-    private static int step(final int from, final int random, final int width)
+    static int step(final int from, final int random, final int width)
     {
         final int step = ((random & 2) - 1) * (1 + (random >> 2) % STEP_MAX);
         return from + step < 0 || from + step >= width ? from - step : from + step;
     }
 
     /** Returns a hash that is not negative. Unlike the generator of the stage, it is easy to repeat in JavaScript. */
-    private static int random(final int tick, final int index)
+    static int random(final int tick, final int index)
     {
         final int first = tick * 0x9E3779B1 + index;
         final int second = (first ^ first >>> 16) * 0x85EBCA6B;

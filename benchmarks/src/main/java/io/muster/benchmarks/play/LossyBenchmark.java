@@ -124,11 +124,12 @@ final class LossyBenchmark
     {
         progress.printLine("Starting Colyseus ...");
         final LossyLink link = new LossyLink(LOSS);
-        final ProcessBuilder command = colyseus.command(null).redirectError(ProcessBuilder.Redirect.INHERIT);
+        final ProcessBuilder command =
+            colyseus.command(PlayServer.COLYSEUS, null).redirectError(ProcessBuilder.Redirect.INHERIT);
         command.environment().put("ARENA_HOST", "0.0.0.0");
         final Process process = command.start();
         try (link; ArenaClient client = new ReferenceArenaClient(
-            LossyLink.FAR, ServerStarter.awaitPort(process), ColyseusServer::reserve, PlayServer.COLYSEUS))
+            LossyLink.FAR, ServerStarter.awaitPort(process), ColyseusServer.matchmaker(null), PlayServer.COLYSEUS))
         {
             play("colyseus", "Colyseus", PlayServer.COLYSEUS, client);
         }

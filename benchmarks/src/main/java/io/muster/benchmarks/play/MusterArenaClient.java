@@ -47,11 +47,12 @@ final class MusterArenaClient implements ArenaClient
 
     MusterArenaClient(final ClientSettings settings, final PlayServer server)
     {
-        isTyped = server == PlayServer.TYPED;
+        isTyped = server == PlayServer.TYPED || server.playsMeadow();
         game = switch (server.base())
         {
             case TYPED -> "typed-arena";
             case ENDLESS -> EndlessArena.NAME;
+            case GAME -> Meadow.NAME;
             default -> "arena";
         };
         settings.inputsMax = 10 * ArenaLoad.RATE; // A whole round: a stall is latency, and no loss.
@@ -135,7 +136,7 @@ final class MusterArenaClient implements ArenaClient
         @Override
         public void onSeatGranted(final Player player, final long requestSeq)
         {
-            typedSeat = isTyped ? new TypedArenaSeat(arena) : null;
+            typedSeat = isTyped ? new TypedArenaSeat(arena, game.equals(Meadow.NAME)) : null;
             // An output may arrive before the game node accepts inputs.
             arena.onSeated(player.seat(), null);
             if (this == members.get(0))

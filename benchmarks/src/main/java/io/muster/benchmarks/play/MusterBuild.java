@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,8 +36,8 @@ record MusterBuild(Path root, String addedFlags)
         return Files.isRegularFile(jvmProperties()) && Files.isDirectory(libraries());
     }
 
-    /** Returns the command of {@code serve}, to which options are appended. @param games a directory with jars. */
-    List<String> serveCommand(final Path games, final Path data) throws IOException
+    /** Returns the command of {@code serve}, to which options are appended. @param games for the class path. */
+    List<String> serveCommand(final List<Path> games, final Path data) throws IOException
     {
         final Properties flags = new Properties();
         try (Reader reader = Files.newBufferedReader(jvmProperties()))
@@ -49,7 +50,8 @@ record MusterBuild(Path root, String addedFlags)
         Stream.of(flags.getProperty("jvm.options"), flags.getProperty("jvm.options.24", ""),
             flags.getProperty("jvm.options.server"), addedFlags)
             .flatMap((line) -> Stream.of(line.split("\\s+"))).filter((flag) -> !flag.isEmpty()).forEach(command::add);
-        final String classPath = games + File.separator + "*" + File.pathSeparator + libraries() + File.separator + "*";
+        final String classPath = games.stream().map((game) -> game + File.pathSeparator).collect(Collectors.joining()) +
+            libraries() + File.separator + "*";
         command.addAll(List.of(
             "-Dmuster.root=" + root, "-cp", classPath, Muster.class.getName(), "serve", "--data", data.toString()));
         if (printSettings(command).contains(SAMPLES))

@@ -13,6 +13,9 @@ final class PacketCounts
     long inputs;
     long outputs;
     long outputBytes;
+    /** The states of the meadow whose figures were counted, and the sum of those figures. */
+    long views;
+    long figuresSeen;
     /** Acknowledged by the game, but never shown. */
     long inputsLost;
     /** Still unacknowledged when the seat or the run ended, or not sent because too many were waiting. */
@@ -24,5 +27,7 @@ final class PacketCounts
         inputs = 0;
         outputs = 0;
         outputBytes = 0;
+        views = 0;
+        figuresSeen = 0;
     }
 }

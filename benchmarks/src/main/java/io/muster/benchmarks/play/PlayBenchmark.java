@@ -58,7 +58,7 @@ final class PlayBenchmark
         return Optional.ofNullable(switch (server.base())
         {
             case MUSTER, STANDBY, TYPED, ENCRYPTED, FRONT -> starter.startCluster(server);
-            case SERVE, ENDLESS -> starter.startServe(
+            case SERVE, ENDLESS, GAME -> starter.startServe(
                 server, server.isVariant(PlayServer.BASELINE) ? options.baselineOrNull() : MusterBuild.own());
             case COLYSEUS -> install(server, colyseus) ? starter.startColyseus(server, colyseus) : null;
             case BUN -> install(server, colyseus.onBun()) ? starter.startColyseus(server, colyseus.onBun()) : null;

@@ -30,6 +30,7 @@ import java.util.Set;
     },
     footer = {
         "  ./muster bench play --servers endless,colyseus,bun --players 400 --json play.json",
+        "  ./muster bench play --servers game,colyseus-game",
         "  ./muster bench play --servers endless --baseline ../other-checkout",
         "  ./muster bench play --lossy",
         "  ./muster bench play --servers typed,colyseus --entities 1000,10000"
@@ -55,13 +56,13 @@ public final class PlayCommand implements MusterCommand
         split = ",",
         defaultValue = "endless,colyseus",
         description = "serve is one process, and endless the same with the work of colyseus, or of bun, which is " +
-            "Colyseus on Bun. muster has the nodes of `muster up`; its variants are standby, encrypted, typed and " +
-            "front. floor and loop are bare servers; checked, numbered, kept, captured, selected and handed each " +
-            "add a duty to loop")
+            "Colyseus on Bun. game, colyseus-game and bun-game run a game with views and TLS. muster has the nodes " +
+            "of `muster up`; its variants are standby, encrypted, typed and front. floor and loop are bare " +
+            "servers; checked, numbered, kept, captured, selected and handed each add a duty to loop")
     private List<PlayServer> servers;
 
     @Option(names = "--baseline", paramLabel = "DIRECTORY",
-        description = "a built checkout or an unpacked archive, from which serve and endless run too")
+        description = "a built checkout or an unpacked archive, from which serve, endless and game run too")
     private Path baseline;
 
     @Option(
@@ -163,6 +164,8 @@ public final class PlayCommand implements MusterCommand
             running.add(server.variant(PlayServer.TLS).filter((_) -> hasTls).orElse(server));
             server.variant(PlayServer.BASELINE).filter((_) -> baselineOrNull != null).ifPresent(running::add);
         }
+        require(!running.contains(PlayServer.GAME) || !running.contains(PlayServer.MUSTER),
+            "game and muster cannot run together, because both have the key gameUsPerPacket");
         if (baselineOrNull != null)
         {
             require(baselineOrNull.exists(), baseline + " is neither a built checkout nor an unpacked archive");

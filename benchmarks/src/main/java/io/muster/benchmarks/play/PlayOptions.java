@@ -28,7 +28,7 @@ record PlayOptions(
         return switch (server.base())
         {
             case FRONT, SERVE, ENDLESS -> hasTls;
-            default -> server.isVariant(PlayServer.TLS);
+            default -> server.isVariant(PlayServer.TLS) || server.playsMeadow();
         };
     }
 }

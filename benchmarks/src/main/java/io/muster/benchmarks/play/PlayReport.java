@@ -51,6 +51,11 @@ final class PlayReport
             put(server.key("playerCores"), run.playerCores())));
         put(server.key("warmedUpSeconds"), run.warmUpSeconds());
         put(server.key("compilerCores"), run.compilerCores());
+        if (counts.views > 0)
+        {
+            sentences.add(String.format(Locale.ROOT, "A player on %s sees %.1f figures.", server,
+                put(server.key("seenPerPlayer"), counts.figuresSeen / (double)counts.views)));
+        }
         json.put(server.key("inputsLost"), counts.inputsLost);
         require(counts.inputsLost == 0, server + " lost " + counts.inputsLost + " inputs");
         json.put(server.key("inputsLate"), counts.inputsLate);
@@ -75,6 +80,9 @@ final class PlayReport
                 addLatencies(server, PlayServer.COLYSEUS_TLS);
             }
         }
+        addRatio("gameRatioToColyseus", PlayServer.GAME, PlayServer.COLYSEUS_GAME);
+        addRatio("gameRatioToBun", PlayServer.GAME, PlayServer.BUN_GAME);
+        addLatencies(PlayServer.GAME, PlayServer.COLYSEUS_GAME);
         runs.keySet().stream().filter((server) -> server.isVariant(PlayServer.BASELINE))
             .forEach((baseline) -> addRatio(baseline.base().key("ratioToBaseline"), baseline.base(), baseline));
         addRatio("ratioToFloor", PlayServer.MUSTER, PlayServer.FLOOR);

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /**
  * The servers that are compared. STANDBY is Muster with a standby for each instance, TYPED with the typed arena,
  * ENCRYPTED with encryption between its nodes, and SERVE in one process. ENDLESS is SERVE with the
- * {@link EndlessArena}. BUN is Colyseus on Bun. A second word names a variant: with TLS, or from another build.
+ * {@link EndlessArena}, and GAME with the {@link Meadow}. BUN is Colyseus on Bun. A second word names a variant: with
+ * TLS, with the meadow, or from another build.
  * <p>
  * Those from LOOP on are a {@link LoopServer}, and each adds one duty to the one before it:
  * the checks and rate limits of frames, the numbers of each seat, keeping broadcasts until they are acknowledged, the
@@ -16,8 +17,8 @@ import java.util.stream.Stream;
  */
 enum PlayServer
 {
-    MUSTER, STANDBY, TYPED, ENCRYPTED, FRONT, SERVE, SERVE_BASELINE, ENDLESS, ENDLESS_BASELINE,
-    COLYSEUS, COLYSEUS_TLS, BUN, BUN_TLS, FLOOR,
+    MUSTER, STANDBY, TYPED, ENCRYPTED, FRONT, SERVE, SERVE_BASELINE, ENDLESS, ENDLESS_BASELINE, GAME, GAME_BASELINE,
+    COLYSEUS, COLYSEUS_TLS, COLYSEUS_GAME, BUN, BUN_TLS, BUN_GAME, FLOOR,
     LOOP, CHECKED, NUMBERED, KEPT, CAPTURED, SELECTED, HANDED;
 
     static final String TLS = "tls";
@@ -38,6 +39,11 @@ enum PlayServer
     boolean isVariant(final String word)
     {
         return toString().endsWith("-" + word);
+    }
+
+    boolean playsMeadow()
+    {
+        return base() == GAME || isVariant("game");
     }
 
     /** Returns the server of which this is a variant, or this server. */

@@ -18,11 +18,14 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /**
  * Connects players to Colyseus or to the floor, with the connections of the Java SDK. Both servers use the messages of
  * Colyseus: a code, a type, and the bytes of the arena. A {@link LoopServer} uses Muster's Input and Output instead.
+ * The meadow on Colyseus sends patches of its state, and takes moves in MessagePack.
  */
 final class ReferenceArenaClient implements ArenaClient
 {
@@ -39,6 +42,13 @@ final class ReferenceArenaClient implements ArenaClient
     static final byte MESSAGE_TYPE = 1;
     static final int PREFIX_BYTES = 2;
 
+    private static final byte ROOM_STATE = 14;
+    private static final byte ROOM_STATE_PATCH = 15;
+    /** The bytes of {@code room.send('move', { dx: 0, dy: 0 })}, and the offsets of both values. */
+    private static final byte[] MEADOW_MOVE = HexFormat.of().parseHex("0da46d6f766582a2647800a2647900");
+    private static final int DX_OFFSET = 10;
+    private static final int DY_OFFSET = 14;
+
     /** The sockets that a selector reports at a time. As in the SDK, each cycle reads all sockets. */
     private static final int SELECTED_MAX = 1_024;
     private static final int SEND_BYTES = 8 * 1024;
@@ -47,6 +57,7 @@ final class ReferenceArenaClient implements ArenaClient
     private final InputEncoder inputEncoder = new InputEncoder();
     private final OutputDecoder outputDecoder = new OutputDecoder();
     private final boolean isLoop;
+    private final boolean isMeadow;
     private final String host;
     private final int port;
     private final SeatReservation reservation;
@@ -61,6 +72,7 @@ final class ReferenceArenaClient implements ArenaClient
     {
         this.host = host;
         isLoop = server.has(PlayServer.LOOP);
+        isMeadow = server.playsMeadow();
         this.port = port;
         this.reservation = reservation;
         selector = Selector.open();
@@ -108,6 +120,8 @@ final class ReferenceArenaClient implements ArenaClient
         private final Connection connection = new Connection(this, receiveBytes, SEND_BYTES);
         private final ArenaPlayer player;
         private final int seat;
+        private final MeadowPatches patches;
+        private final SplittableRandom random;
 
         private long inputSeq;
         private long outputSeq;
@@ -116,6 +130,8 @@ final class ReferenceArenaClient implements ArenaClient
         {
             this.player = player;
             this.seat = seat;
+            patches = new MeadowPatches(seat);
+            random = new SplittableRandom(seat);
         }
 
         @Override
@@ -135,10 +151,16 @@ final class ReferenceArenaClient implements ArenaClient
             {
                 player.onOutput(frame, PREFIX_BYTES, frame.capacity(), System.nanoTime());
             }
+            else if (frame.getByte(0) == ROOM_STATE || frame.getByte(0) == ROOM_STATE_PATCH)
+            {
+                patches.read(frame);
+                player.onOutput(patches.moves(), frame.capacity(), System.nanoTime());
+                player.onFiguresSeen(patches.visibleCount());
+            }
             else if (frame.getByte(0) == JOIN_ROOM)
             {
                 connection.buffer().putByte(connection.claim(1), JOIN_ROOM);
-                player.onSeated(seat, this::send);
+                player.onSeated(seat, isMeadow ? (_) -> sendMeadowMove() : this::send);
             }
         }
 
@@ -162,6 +184,19 @@ final class ReferenceArenaClient implements ArenaClient
             {
                 inputEncoder.wrapAndApplyHeader(connection.buffer(), at, header).instanceId(1).inputSeq(++inputSeq)
                     .ackedOutputSeq(outputSeq).ackedStateSeq(0).eventSeq(0).putPayload(input, 0, input.capacity());
+            }
+            return at >= 0;
+        }
+
+        /** Takes the same steps as a {@link TypedArenaSeat}. */
+        private boolean sendMeadowMove()
+        {
+            final int at = connection.claim(MEADOW_MOVE.length);
+            if (at >= 0)
+            {
+                connection.buffer().putBytes(at, MEADOW_MOVE);
+                connection.buffer().putByte(at + DX_OFFSET, (byte)random.nextInt(-1, 2));
+                connection.buffer().putByte(at + DY_OFFSET, (byte)random.nextInt(-1, 2));
             }
             return at >= 0;
         }

@@ -14,6 +14,7 @@ import io.muster.operations.local.ProcessKind;
 import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,13 +67,7 @@ final class ServerStarter implements AutoCloseable
         final Path folder = newFolder();
         final Path data = folder.resolve("data");
         final Path log = folder.resolve("server.log");
-        final Path games = Files.createDirectory(folder.resolve("games"));
-        // A server with a game of its own runs no sample.
-        if (server.base() == PlayServer.ENDLESS)
-        {
-            GameJarWriter.write(games.resolve("arena.jar"), EndlessArena.class);
-        }
-        final List<String> command = build.serveCommand(games, data);
+        final List<String> command = build.serveCommand(gamesOf(server, folder.resolve("game.jar")), data);
         // All players have one address.
         command.addAll(List.of("--stop-with-parent", "--first-port", "" + resources.add(PortBlock.claim()).port(0),
             "--set", "session.addressConnectionsMax=10000", "--set", LATE_MAX + "=0ms"));
@@ -85,6 +80,19 @@ final class ServerStarter implements AutoCloseable
             throw ErrorCode.NODE_FAILED.exception(server + " has not started:\n" + read(log).strip());
         }
         return connect(server, BackgroundCluster.find(data), process.toHandle());
+    }
+
+    /** Returns the class path of a server's game. The sample arena runs only on a server without other games. */
+    private static List<Path> gamesOf(final PlayServer server, final Path jar) throws IOException
+    {
+        return switch (server.base())
+        {
+            case ENDLESS -> List.of(GameJarWriter.write(jar, EndlessArena.class));
+            // The jar only registers the generated type. The game's other classes come from the benchmarks.
+            case GAME -> List.of(GameJarWriter.write(jar, MeadowType.class),
+                Path.of(URI.create(Meadow.class.getProtectionDomain().getCodeSource().getLocation().toString())));
+            default -> List.of();
+        };
     }
 
     private static String read(final Path log)
@@ -110,8 +118,8 @@ final class ServerStarter implements AutoCloseable
     StartedServer startColyseus(final PlayServer server, final ColyseusServer colyseus) throws IOException
     {
         final SSLContext trust = trustOrNull(server);
-        return startReference(server, colyseus.command(trust == null ? null : certificate()),
-            (port, room, seat) -> ColyseusServer.reserve(port, room, seat, trust));
+        return startReference(server, colyseus.command(server, trust == null ? null : certificate()),
+            ColyseusServer.matchmaker(trust));
     }
 
     StartedServer startBare(final PlayServer server) throws IOException

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -77,6 +78,20 @@ class BenchPlayIT
         assertFalse(json.has("bunUsPerPacket"));
     }
 
+    @ParameterizedTest
+    @CsvSource({ "colyseus, gameRatioToColyseus", "bun, gameRatioToBun" })
+    void shouldShowAsManyFiguresOfTheMeadowOnBothSides(final String peer, final String ratio) throws IOException
+    {
+        final JsonNode json = run("game," + peer + "-game", NODE, "6");
+
+        assertPositive(json, "gameUsPerPacket", "gameP99Ms", "gameSeenPerPlayer");
+
+        assumeTrue(json.has(peer + "Versions"), json.get("notes")::toString);
+        assertRatio(json, ratio);
+        assertEquals(0, json.get("gameInputsLate").asInt() + json.get(peer + "GameInputsLate").asInt());
+        assertEquals(json.get("gameSeenPerPlayer").asDouble(), json.get(peer + "GameSeenPerPlayer").asDouble(), 3);
+    }
+
     @Test
     void shouldSkipColyseusWithoutNodeJs() throws IOException
     {
@@ -111,8 +126,9 @@ class BenchPlayIT
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "--baseline missing", "--servers endless-baseline", "--servers bun-tls" })
-    void shouldRejectAVariantThatCannotRun(final String options)
+    @ValueSource(strings = {
+        "--baseline missing", "--servers endless-baseline", "--servers bun-tls", "--servers muster,game" })
+    void shouldRejectServersThatCannotRun(final String options)
     {
         final MusterProcess bench = MusterProcess.run(folder, ENDS_S, ("bench play " + options).split(" "));
 
