@@ -28,6 +28,8 @@ final class ArenaLoad
     /** The players sleep between their cycles, so that a server does not pay for waking them with each output. */
     private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(10);
+    /** A saturated server may never seat all players. After this time the run continues without them. */
+    private static final long SEATING_NS_MAX = TimeUnit.SECONDS.toNanos(30);
 
     private enum Phase
     {
@@ -72,6 +74,7 @@ final class ArenaLoad
         });
     }
 
+    /** True if all players play, or have had the time for it. */
     boolean hasOpenedRooms()
     {
         return hasOpenedRooms;
@@ -130,6 +133,11 @@ final class ArenaLoad
     {
         startNs = System.nanoTime();
         openRooms(rampNs);
+        final long seatedNs = System.nanoTime() + SEATING_NS_MAX;
+        while (phase == Phase.WARMING_UP && counts.playersShown < players.length && System.nanoTime() - seatedNs < 0)
+        {
+            cycle();
+        }
         hasOpenedRooms = true;
         while (phase == Phase.WARMING_UP)
         {

@@ -29,6 +29,7 @@ final class ArenaPlayer
     private InputSender sender;
     private int seat;
     private long shown;
+    private boolean wasShown;
 
     ArenaPlayer(final PacketCounts counts)
     {
@@ -102,6 +103,11 @@ final class ArenaPlayer
         if (moves > shown + pending())
         {
             throw new CodedException(ErrorCode.LOAD_ENDED, "the server applied more inputs than a player has sent");
+        }
+        if (!wasShown && moves > 0)
+        {
+            wasShown = true;
+            counts.playersShown++;
         }
         for (; shown < moves; shown++)
         {

@@ -16,6 +16,8 @@ final class PacketCounts
     /** The states of the meadow whose figures were counted, and the sum of those figures. */
     long views;
     long figuresSeen;
+    /** The players of which an output has shown an input, since the start. */
+    int playersShown;
     /** Acknowledged by the game, but never shown. */
     long inputsLost;
     /** Still unacknowledged when the seat or the run ended, or not sent because too many were waiting. */

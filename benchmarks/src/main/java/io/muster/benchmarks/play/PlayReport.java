@@ -119,7 +119,7 @@ final class PlayReport
 
     private boolean has(final PlayServer server)
     {
-        return runs.containsKey(server) && runs.get(server).countedCores() > 0;
+        return runs.containsKey(server) && runs.get(server).countedCores() * runs.get(server).packetsPerSecond() > 0;
     }
 
     /** True if the run of a server is valid, and its p99 within a limit. */
