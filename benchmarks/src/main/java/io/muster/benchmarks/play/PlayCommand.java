@@ -14,6 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,7 +92,7 @@ public final class PlayCommand implements MusterCommand
     private Path browser;
 
     @Option(names = "--capacity",
-        description = "also find the most players of each server with a p99 of at most 80 ms; takes many runs of one server")
+        description = "also find the most players with a p99 of at most 80 ms, for one server at a time")
     private boolean isCapacity;
 
     @Option(names = "--node", paramLabel = "FILE", defaultValue = "node", description = "Node.js, 22 or later")
@@ -128,8 +129,8 @@ public final class PlayCommand implements MusterCommand
         }
         OpenFileLimit.ofThisProcess().require(players);
         final boolean isUntilCompiled = !spec.commandLine().getParseResult().hasMatchedOption("--warm-up");
-        final PlayOptions options = new PlayOptions(warmUpSeconds, isUntilCompiled, seconds, hasStandbys, hasTls,
-            hasDatagrams, baseline == null ? null : new MusterBuild(baseline.toAbsolutePath(), ""));
+        final PlayOptions options = new PlayOptions(
+            warmUpSeconds, isUntilCompiled, seconds, hasStandbys, hasTls, hasDatagrams, baselineOrNull());
         if (browser != null)
         {
             requireOwnServers("--browser");
@@ -141,7 +142,7 @@ public final class PlayCommand implements MusterCommand
         {
             return runLossy(colyseus, options);
         }
-        final List<PlayServer> running = serversWithVariants(options.baselineOrNull());
+        final List<PlayServer> running = serversWithVariants();
         final PlayReport report = new PlayBenchmark(players, options).run(running, colyseus);
         for (final PlayServer server : isCapacity ? running : List.<PlayServer>of())
         {
@@ -153,25 +154,34 @@ public final class PlayCommand implements MusterCommand
         return 0;
     }
 
+    private MusterBuild baselineOrNull()
+    {
+        try
+        {
+            return baseline == null ? null : MusterBuild.in(baseline);
+        }
+        catch (final IOException ex)
+        {
+            throw new ParameterException(
+                spec.commandLine(), baseline + " is neither a built checkout nor an unpacked archive", ex);
+        }
+    }
+
     /** Returns the servers that run. Each baseline follows its server, and TLS replaces the plain Colyseus. */
-    private List<PlayServer> serversWithVariants(final MusterBuild baselineOrNull)
+    private List<PlayServer> serversWithVariants()
     {
         final Set<PlayServer> running = new LinkedHashSet<>();
         for (final PlayServer server : servers)
         {
             require(hasTls || !server.isVariant(PlayServer.TLS), server + " needs --tls");
-            require(baselineOrNull != null || !server.isVariant(PlayServer.BASELINE), server + " needs --baseline");
+            require(baseline != null || !server.isVariant(PlayServer.BASELINE), server + " needs --baseline");
             running.add(server.variant(PlayServer.TLS).filter((_) -> hasTls).orElse(server));
-            server.variant(PlayServer.BASELINE).filter((_) -> baselineOrNull != null).ifPresent(running::add);
+            server.variant(PlayServer.BASELINE).filter((_) -> baseline != null).ifPresent(running::add);
         }
         require(!running.contains(PlayServer.GAME) || !running.contains(PlayServer.MUSTER),
             "game and muster cannot run together, because both have the key gameUsPerPacket");
-        if (baselineOrNull != null)
-        {
-            require(baselineOrNull.exists(), baseline + " is neither a built checkout nor an unpacked archive");
-            require(running.stream().anyMatch((server) -> server.isVariant(PlayServer.BASELINE)),
-                "--baseline needs a server of one process, such as endless");
-        }
+        require(baseline == null || running.stream().anyMatch((server) -> server.isVariant(PlayServer.BASELINE)),
+            "--baseline needs a server of one process, such as endless");
         return List.copyOf(running);
     }
 
