@@ -151,7 +151,8 @@ final class PlayReport
     {
         if (!run.threads().isEmpty())
         {
-            threadRows.add(String.format("%n%-28s %7s %11s", "threads of " + server, "ms/s", "wake-ups/s"));
+            threadRows.add(
+                String.format(Locale.ROOT, "%n%-28s %7s %11s", "threads of " + server, "ms/s", "wake-ups/s"));
         }
         run.threads().stream().limit(THREADS_MAX).forEach((thread) ->
         {

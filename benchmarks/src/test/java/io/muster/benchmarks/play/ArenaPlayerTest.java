@@ -49,12 +49,12 @@ class ArenaPlayerTest
     void shouldInvalidateARunWithALostInputOrFewPacketsOrADroppedCapture(
         final long acked, final int packetsPerSecond, final long dropped, final boolean isValid)
     {
-        final PlayReport report = new PlayReport(1, new PlayOptions(1, false, 1, false, false, false));
+        final PlayReport report = new PlayReport(1, new PlayOptions(1, false, 1, false, false, false, null));
         player.onRoundOver(acked, 170);
 
-        report.add(PlayServer.MUSTER, new PlayMeasurement(Map.of(ProcessHandle.current(), 0.1), packetsPerSecond, 64,
-            counts.latencyNs, counts.inputsLost, counts.inputsLate, 1, 0), 0.1);
-        report.addCapture(2, dropped, false);
+        report.add(PlayServer.MUSTER, new PlayMeasurement(
+            1, 1, Map.of(), List.of(new CostRatio.Window(1e8, packetsPerSecond)), List.of(), 0, 0, counts));
+        report.addCapture(PlayServer.MUSTER, 2, dropped, false);
 
         assertEquals(isValid, report.json().get("valid").asBoolean());
     }
