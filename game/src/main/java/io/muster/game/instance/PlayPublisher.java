@@ -165,11 +165,11 @@ public final class PlayPublisher
     void endTick()
     {
         isInTick = false;
-        tickPackets.flush();
         if (sockets != null)
         {
             sockets.flush();
         }
+        tickPackets.flush();
     }
 
     void seatAttached(final long instanceId, final Seat seat, final long roomCode)
