@@ -11,7 +11,6 @@ import io.muster.operations.local.JvmCommandLine;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.PortBlock;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -30,13 +29,6 @@ public final class TemporaryServer implements AutoCloseable
 
     private Path folder;
     private Process process;
-    private String addedClassPath = "";
-
-    /** Adds games whose classes are on the class path already, so that {@code game.jars} would refuse them. */
-    public void addToClassPath(final Path jar)
-    {
-        addedClassPath += File.pathSeparator + jar;
-    }
 
     /**
      * Returns the id of the process, once it is ready.
@@ -51,8 +43,6 @@ public final class TemporaryServer implements AutoCloseable
             folder = Files.createTempDirectory("muster-");
             final Path log = folder.resolve("server.log");
             final List<String> command = Muster.inOwnJvm(JvmCommandLine.SERVER);
-            final int classPath = command.indexOf("-cp") + 1;
-            command.set(classPath, command.get(classPath) + addedClassPath);
             command.addAll(
                 List.of("serve", "--set", "game.samples=true", "--first-port", String.valueOf(ports.port(0))));
             settings.forEach((setting) -> command.addAll(List.of("--set", setting)));

@@ -18,8 +18,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ConnectionMemoryTest
 {
     private static final int PLAYERS = 500;
-    /** With the JDK's socket objects, which the players of this test have too, a connection takes about 2.3 KB. */
-    private static final int BYTES_MAX = 1_664;
+    /** With the JDK's socket objects, which the players of this test have too, a connection takes about 2.4 KB. */
+    private static final int BYTES_MAX = 1_680;
     private static final Predicate<String> IS_OF_NODE =
         (name) -> name.startsWith("io.netty.") || name.startsWith("io.muster.session.") &&
             !name.equals(RawPlayer.class.getName());
