@@ -96,6 +96,9 @@ public final class SimulateCommand implements MusterCommand
     @Option(names = "--isolation", description = "simulate game nodes that reach only their players")
     private boolean isIsolation;
 
+    @Option(names = "--loans", description = "simulate workers that borrow the sockets of busy players")
+    private boolean isLoans;
+
     @Option(names = "--social", description = "simulate friends, guilds, chat and leaderboards")
     private boolean isSocial;
 
@@ -173,6 +176,7 @@ public final class SimulateCommand implements MusterCommand
             case DATAGRAMS -> isDatagrams;
             case OPERATIONS -> isOperations;
             case ISOLATION -> isIsolation;
+            case LOANS -> isLoans;
         };
     }
 }

@@ -2,6 +2,7 @@ package io.muster.failover.simulation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.failover.simulation.fault.SimulationPlan;
+import io.muster.failover.simulation.runtime.LoanEvent;
 import io.muster.failover.simulation.runtime.SimulatedFault;
 import io.muster.failover.simulation.runtime.SimulationCounters;
 
@@ -37,6 +38,10 @@ final class SimulateReport
         out.printf(Locale.ROOT, "%,20d inputs received by games%n", counters.inputs());
         out.printf(Locale.ROOT, "%,20d seats given by matches%n", counters.matchedSeats());
         out.printf(Locale.ROOT, "%,20d writes of games stored%n", counters.storedWrites());
+        for (final LoanEvent event : LoanEvent.values())
+        {
+            out.printf(Locale.ROOT, "%,20d %s%n", counters.of(event), event.description());
+        }
         out.printf(Locale.ROOT, "%,20d checks of invariants: %s%n%n", counters.checks(), String.join(", ",
             SimulationFocus.invariantNames()));
         for (final SimulatedFault fault : SimulatedFault.values())
@@ -92,6 +97,11 @@ final class SimulateReport
             .put("seats", counters.matchedSeats())
             .put("storedWrites", counters.storedWrites())
             .put("invariantChecks", counters.checks());
+        final ObjectNode loans = root.putObject("loans");
+        for (final LoanEvent event : LoanEvent.values())
+        {
+            loans.put(event.name(), counters.of(event));
+        }
         final ObjectNode faults = root.putObject("faults");
         for (final SimulatedFault fault : SimulatedFault.values())
         {

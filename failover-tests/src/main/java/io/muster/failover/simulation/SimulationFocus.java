@@ -11,6 +11,7 @@ import io.muster.failover.simulation.guild.GuildFeature;
 import io.muster.failover.simulation.invariant.InvariantChecker;
 import io.muster.failover.simulation.isolation.IsolationFeature;
 import io.muster.failover.simulation.leaderboard.LeaderboardFeature;
+import io.muster.failover.simulation.loan.LoanFeature;
 import io.muster.failover.simulation.match.MatchFeature;
 import io.muster.failover.simulation.mutant.Mutant;
 import io.muster.failover.simulation.operator.OperatorFeature;
@@ -58,7 +59,9 @@ public enum SimulationFocus
     /** Worlds in which operators keep draining and restarting nodes. */
     OPERATIONS(" --operations", 1_200),
     /** Worlds in which game nodes lose the masters and their standbys, but not their players. */
-    ISOLATION(" --isolation", 1_200);
+    ISOLATION(" --isolation", 1_200),
+    /** Worlds in which players stay in their seats, so that workers borrow their sockets. */
+    LOANS(" --loans", 600);
 
     private static final List<Supplier<SimulatedFeature>> FEATURES =
         List.of(MatchFeature::new, StoreFeature::new, PartyFeature::new);
@@ -123,6 +126,7 @@ public enum SimulationFocus
             case DATAGRAMS -> List.of(new DatagramFeature());
             case OPERATIONS -> List.of(new OperatorFeature());
             case ISOLATION -> List.of(new IsolationFeature());
+            case LOANS -> List.of(new LoanFeature());
             case SOCIAL -> withSocial(new StoreFeature()).toList();
         };
     }

@@ -4,6 +4,7 @@ import io.muster.failover.simulation.log.LogEntry;
 import io.muster.failover.simulation.log.SimulatedReplica;
 import io.muster.failover.simulation.log.SimulatedSnapshot;
 import io.muster.failover.simulation.model.MasterModel;
+import io.muster.failover.simulation.node.SeatRoute;
 import io.muster.failover.simulation.runtime.InvariantViolation;
 import io.muster.master.engine.command.ApplyResult;
 import org.agrona.DirectBuffer;
@@ -66,6 +67,24 @@ public interface Invariant
 
     /** A game node sends a packet to another node. */
     default void onPlayPacket(final int nodeId, final DirectBuffer buffer, final int offset)
+    {
+        // Nothing to check.
+    }
+
+    /** A node receives a packet of another node. */
+    default void onPacketReceived(final int fromId, final int toId, final DirectBuffer packet, final long sentNs)
+    {
+        // Nothing to check.
+    }
+
+    /** A worker reads an input or an acknowledgement from a lent socket. */
+    default void onLentRead(final SeatRoute route, final DirectBuffer buffer, final int offset)
+    {
+        // Nothing to check.
+    }
+
+    /** A worker writes an output or a state to a lent socket. */
+    default void onLentWrite(final SeatRoute route, final long seatEventSeq, final DirectBuffer frame, final long nowNs)
     {
         // Nothing to check.
     }

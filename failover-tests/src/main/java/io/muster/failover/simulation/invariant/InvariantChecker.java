@@ -1,12 +1,13 @@
 package io.muster.failover.simulation.invariant;
 
-import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.log.LogEntry;
 import io.muster.failover.simulation.log.LogObserver;
+import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.log.SimulatedReplica;
 import io.muster.failover.simulation.log.SimulatedSnapshot;
 import io.muster.failover.simulation.model.MasterModel;
 import io.muster.failover.simulation.node.NodeObserver;
+import io.muster.failover.simulation.node.SeatRoute;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.operation.OperationChecks;
 import io.muster.failover.simulation.runtime.InvariantViolation;
@@ -29,6 +30,7 @@ public final class InvariantChecker implements LogObserver, NodeObserver
 
     private final MasterModel model;
     private final SimulationCounters counters;
+    private final OnePrimaryPerEpoch pairs = new OnePrimaryPerEpoch();
     private final List<Invariant> invariants = new ArrayList<>(List.of(
         new AcknowledgedEntriesSurvive(),
         new ReplicaDigestsEqual(),
@@ -43,8 +45,9 @@ public final class InvariantChecker implements LogObserver, NodeObserver
         new RestoredEngineEqual(),
         new MonotonicReads(),
         new OnlyDivergedReplicasStop(),
-        new OnePrimaryPerEpoch(),
+        pairs,
         new NoInputLostWithStandby(),
+        new LoansKeepOrder(),
         new SuspendedIsResumedOrGivenUp()));
     private final OperationChecks operations = new OperationChecks();
     private SimulatedCluster cluster;
@@ -192,6 +195,30 @@ public final class InvariantChecker implements LogObserver, NodeObserver
     public void onPlayPacket(final int nodeId, final DirectBuffer buffer, final int offset)
     {
         invariants.forEach((invariant) -> invariant.onPlayPacket(nodeId, buffer, offset));
+    }
+
+    @Override
+    public void onPacketReceived(final int fromId, final int toId, final DirectBuffer packet, final long sentNs)
+    {
+        invariants.forEach((invariant) -> invariant.onPacketReceived(fromId, toId, packet, sentNs));
+    }
+
+    @Override
+    public void onLentRead(final SeatRoute route, final DirectBuffer buffer, final int offset)
+    {
+        invariants.forEach((invariant) -> invariant.onLentRead(route, buffer, offset));
+    }
+
+    @Override
+    public void onLentWrite(final SeatRoute route, final long seatEventSeq, final DirectBuffer frame, final long nowNs)
+    {
+        invariants.forEach((invariant) -> invariant.onLentWrite(route, seatEventSeq, frame, nowNs));
+    }
+
+    @Override
+    public boolean hasStandby(final int nodeId, final long instanceId)
+    {
+        return pairs.isInPair(nodeId, instanceId);
     }
 
     @Override

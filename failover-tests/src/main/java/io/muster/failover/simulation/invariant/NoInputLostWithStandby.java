@@ -1,16 +1,18 @@
 package io.muster.failover.simulation.invariant;
 
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.TickOutputsDecoder;
 import io.muster.failover.simulation.model.MasterModel;
 import io.muster.failover.simulation.model.ModelInstance;
+import io.muster.failover.simulation.node.SeatRoute;
 import org.agrona.DirectBuffer;
 
 import java.util.HashMap;
 import java.util.Map;
 
-/** The node of an instance has every input that it or a former node has acknowledged to a session node. */
+/** The node of an instance has every input that it or a former node has acknowledged to a session node or player. */
 final class NoInputLostWithStandby implements Invariant
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -48,6 +50,16 @@ final class NoInputLostWithStandby implements Invariant
                 throw violation("node %d continues user %d in instance %d after input %d, but %d was acknowledged",
                     nodeId, seat.userId(), seat.instanceId(), seat.ackedInputSeq(), before);
             }
+        }
+    }
+
+    @Override
+    public void onLentWrite(final SeatRoute route, final long seatEventSeq, final DirectBuffer frame, final long nowNs)
+    {
+        if (header.wrap(frame, 0).templateId() == OutputDecoder.TEMPLATE_ID)
+        {
+            acknowledged.merge(new Stay(route.instanceId(), route.userId(), seatEventSeq),
+                new OutputDecoder().wrapAndApplyHeader(frame, 0, header).ackedInputSeq(), Math::max);
         }
     }
 }

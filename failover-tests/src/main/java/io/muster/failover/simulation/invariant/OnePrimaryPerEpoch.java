@@ -66,4 +66,9 @@ final class OnePrimaryPerEpoch implements Invariant
                 other, copy.nodeId, copy.instanceId, epoch);
         }
     }
+
+    boolean isInPair(final int nodeId, final long instanceId)
+    {
+        return epochs.keySet().stream().anyMatch((copy) -> copy.nodeId == nodeId && copy.instanceId == instanceId);
+    }
 }

@@ -17,4 +17,16 @@ public interface NodeObserver
 
     /** A game node sends a packet to another node. */
     void onPlayPacket(int nodeId, DirectBuffer buffer, int offset);
+
+    /** A node receives a packet of another node. */
+    void onPacketReceived(int fromId, int toId, DirectBuffer packet, long sentNs);
+
+    /** A worker reads an input or an acknowledgement from a lent socket. */
+    void onLentRead(SeatRoute route, DirectBuffer buffer, int offset);
+
+    /** A worker writes an output or a state to a lent socket. */
+    void onLentWrite(SeatRoute route, long seatEventSeq, DirectBuffer frame, long nowNs);
+
+    /** True if the master has assigned a standby to an instance of a game node. */
+    boolean hasStandby(int nodeId, long instanceId);
 }

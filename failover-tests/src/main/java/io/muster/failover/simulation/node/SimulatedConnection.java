@@ -4,6 +4,7 @@ import io.muster.codecs.InputEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.failover.simulation.runtime.SimulationScheduler;
+import io.muster.session.frame.PlayFrames;
 import io.muster.session.ring.InboundRing;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -18,6 +19,14 @@ import java.util.Deque;
  */
 public final class SimulatedConnection
 {
+    /** Null unless the gateway has lent the socket. */
+    SimulatedLoan lent;
+    /** The mark of the agent's last frame, and the last input that the gateway has forwarded. */
+    long mark;
+    long inputSeq;
+    /** True once the gateway has noticed that the player is gone. */
+    boolean isClosed;
+
     private final long id;
     private final SimulatedConnections port;
     private final SimulationScheduler schedule;
@@ -79,7 +88,26 @@ public final class SimulatedConnection
             playerEnd.send(buffer, InboundRing.FRAME_OFFSET, length);
             return true;
         }
-        return isOpen && !isEnding && port.send(id, buffer, length);
+        if (isOpen && lent != null)
+        {
+            lent.unread.add(new UnsafeBuffer(SimulatedNode.copyOf(buffer, 0, InboundRing.FRAME_OFFSET + length)));
+            return true;
+        }
+        return isOpen && !isEnding && forward(buffer, length);
+    }
+
+    /** Passes a frame to the agent. @return false if the node's ring is full. */
+    boolean forward(final MutableDirectBuffer buffer, final int length)
+    {
+        final boolean isAccepted = port.send(id, buffer, length);
+        inputSeq = isAccepted ? PlayFrames.inputSeqOr(inputSeq, buffer, InboundRing.FRAME_OFFSET) : inputSeq;
+        return isAccepted;
+    }
+
+    /** True if the gateway may lend the socket: the connection is open there, and has no datagrams. */
+    boolean isAtRest()
+    {
+        return !isClosed && !isEnding && nodeEnd == null;
     }
 
     /** Sends all later inputs on a second connection too. */

@@ -3,13 +3,17 @@ package io.muster.failover.simulation.node;
 import io.muster.codecs.RefusalCode;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.runtime.SimulationScheduler;
+import io.muster.session.frame.PlayFrames;
+import io.muster.session.limit.SpareConnections;
+import io.muster.session.loan.LoanTerms;
+import io.muster.session.overload.Overload;
 import io.muster.session.ring.ConnectionIds;
+import io.muster.session.ring.EventLoopWaker;
 import io.muster.session.ring.FrameRings;
 import io.muster.session.ring.InboundRing;
-import io.muster.session.ring.OutboundRings;
 import io.muster.session.ring.OutboundListener;
 import io.muster.session.ring.OutboundRing;
-import io.muster.session.ring.EventLoopWaker;
+import io.muster.session.ring.OutboundRings;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -27,6 +31,7 @@ final class SimulatedConnections implements OutboundListener
 
     private final SimulationScheduler schedule;
     private final SeededRandom random;
+    private final SimulatedLoans loans;
     private final InboundRing inbound = new InboundRing(INBOUND_BYTES);
     private final OutboundRing ring = new OutboundRing(OUTBOUND_BYTES);
     private final OutboundRings outbound =
@@ -39,16 +44,21 @@ final class SimulatedConnections implements OutboundListener
     private long serial;
 
     /** @param wakeUp called when there is something to receive. */
-    SimulatedConnections(final SimulationScheduler schedule, final SeededRandom random, final Runnable wakeUp)
+    SimulatedConnections(
+        final SimulationScheduler schedule,
+        final SeededRandom random,
+        final SimulatedLoans loans,
+        final Runnable wakeUp)
     {
         this.wakeUp = wakeUp;
         this.schedule = schedule;
         this.random = random;
+        this.loans = loans;
     }
 
     FrameRings rings()
     {
-        return new FrameRings(inbound, outbound);
+        return new FrameRings(inbound, outbound, new Overload(false), new SpareConnections(), loans.offers);
     }
 
     /** Opens a connection. @return null if there are too many. */
@@ -81,6 +91,8 @@ final class SimulatedConnections implements OutboundListener
     {
         if (isKnown(connection))
         {
+            loans.takeBack(connection.lent);
+            connection.isClosed = true;
             unreported.add(connection);
             wakeUp.run();
             retry();
@@ -122,6 +134,7 @@ final class SimulatedConnections implements OutboundListener
         {
             Thread.onSpinWait();
         }
+        loans.offerAsked();
     }
 
     @Override
@@ -130,6 +143,8 @@ final class SimulatedConnections implements OutboundListener
         final SimulatedConnection connection = byId(connectionId);
         if (connection != null)
         {
+            loans.takeBack(connection.lent);
+            connection.mark = PlayFrames.markOf(buffer, offset);
             connection.onFrame(SimulatedNode.copyOf(buffer, offset, length));
         }
     }
@@ -140,8 +155,19 @@ final class SimulatedConnections implements OutboundListener
         final SimulatedConnection connection = byId(connectionId);
         if (connection != null)
         {
+            loans.takeBack(connection.lent);
             connection.onClosing(code);
             forget(connection);
+        }
+    }
+
+    @Override
+    public void onLend(final long connectionId, final LoanTerms terms)
+    {
+        final SimulatedConnection connection = byId(connectionId);
+        if (connection != null)
+        {
+            loans.ask(connection, terms);
         }
     }
 
@@ -159,6 +185,7 @@ final class SimulatedConnections implements OutboundListener
         {
             if (connections[slot] != null)
             {
+                loans.takeBack(connections[slot].lent);
                 connections[slot].onReset();
                 connections[slot] = null;
             }

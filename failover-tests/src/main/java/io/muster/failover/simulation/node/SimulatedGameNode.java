@@ -160,11 +160,11 @@ public final class SimulatedGameNode extends SimulatedNode
         packets.fullNodeId = otherNodeId;
     }
 
-    /** Lets this node name a session node as that of its process, to which players then move. */
-    public SimulatedGameNode withFrontNode(final int sessionNodeId)
+    /** Forms a front node with a session node: players move there, and the workers borrow their sockets. */
+    public void formFrontNode(final SimulatedSessionNode sessionNode)
     {
-        local.setSessionNodeId(sessionNodeId);
-        return this;
+        local.setSessionNodeId(sessionNode.nodeId());
+        sessionNode.loans.lendTo(nodeId(), local);
     }
 
     /** Holds the ticks of this node while a condition is true, as a saturated session node in its process does. */

@@ -245,7 +245,12 @@ public abstract class SimulatedNode extends NodeEndpoint
             return false;
         }
         final DirectBuffer packet = copyOf(buffer, offset, length);
-        context.cluster().network().packet(address(), to, () -> to.onPacket(nodeId(), packet));
+        final long sentNs = context.schedule().nowNs();
+        context.cluster().network().packet(address(), to, () ->
+        {
+            context.observer().onPacketReceived(nodeId(), toNodeId, packet, sentNs);
+            to.onPacket(nodeId(), packet);
+        });
         return true;
     }
 

@@ -36,6 +36,8 @@ public final class SimulatedSessionNode extends SimulatedNode
     private static final ThreadLocal<RefusalCounters> REFUSALS =
         ThreadLocal.withInitial(() -> new RefusalCounters(new Counters()));
 
+    final SimulatedLoans loans = new SimulatedLoans(this);
+
     private SessionSettings settings = SESSION;
     private SimulatedConnections players;
     private SimulatedBackend backend;
@@ -59,7 +61,7 @@ public final class SimulatedSessionNode extends SimulatedNode
     @Override
     void startAgents()
     {
-        players = new SimulatedConnections(schedule(), random(), this::wakeUp);
+        players = new SimulatedConnections(schedule(), random(), loans, this::wakeUp);
         backend = new SimulatedBackend(this);
         agent = new SessionAgent(
             settings,

@@ -113,6 +113,15 @@ final class PlayLedger
         }
     }
 
+    /** Schedules the unacknowledged inputs to be sent again, unless the client has just done so. */
+    void rewind(final long nowNs)
+    {
+        if (seat.instanceId() != 0 && seat.isNumbered())
+        {
+            seat.onAttached(seat.inputs().ackedSeq(), nowNs);
+        }
+    }
+
     /** Sends one last input, which shows whether the game still answers. */
     void playLast(final long nowNs)
     {

@@ -276,6 +276,13 @@ public final class SimulatedPlayer implements ConnectionListener
         sendDue();
     }
 
+    /** Sends its unacknowledged inputs again. */
+    public void repeatInputs()
+    {
+        play.rewind(frames.nowNs());
+        sendDue();
+    }
+
     /** Sends its last input. */
     void playLast()
     {

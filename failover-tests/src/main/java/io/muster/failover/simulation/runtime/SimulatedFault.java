@@ -33,7 +33,9 @@ public enum SimulatedFault
     REVOKE_KEYS(3, "the keys of a user or of all users are revoked"),
     KICK_USER(3, "an operator logs a user out"),
     OPERATE(8, "an operator requests, continues or cancels an operation"),
-    OLD_NODE_REFUSED(0, "a node returns to its earlier build after an upgrade, and is refused");
+    OLD_NODE_REFUSED(0, "a node returns to its earlier build after an upgrade, and is refused"),
+    SHORT_WRITE(0, "a lent socket accepts only a part of a write"),
+    TAKE_BACK(0, "a gateway takes a lent socket back at a random moment");
 
     private final int weight;
     private final String description;

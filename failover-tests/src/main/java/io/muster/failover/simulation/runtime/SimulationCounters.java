@@ -7,6 +7,7 @@ import java.util.Map;
 public final class SimulationCounters
 {
     private final Map<SimulatedFault, Long> faults = new EnumMap<>(SimulatedFault.class);
+    private final Map<LoanEvent, Long> loans = new EnumMap<>(LoanEvent.class);
     private long events;
     private long replicaCommands;
     private long checks;
@@ -17,6 +18,11 @@ public final class SimulationCounters
     public void count(final SimulatedFault fault)
     {
         faults.merge(fault, 1L, Long::sum);
+    }
+
+    public void count(final LoanEvent event)
+    {
+        loans.merge(event, 1L, Long::sum);
     }
 
     /** Counts a message that arrived, a duty cycle with work, or a planned step. */
@@ -58,6 +64,7 @@ public final class SimulationCounters
     public void add(final SimulationCounters other)
     {
         other.faults.forEach((fault, times) -> faults.merge(fault, times, Long::sum));
+        other.loans.forEach((event, times) -> loans.merge(event, times, Long::sum));
         events += other.events;
         replicaCommands += other.replicaCommands;
         checks += other.checks;
@@ -69,6 +76,11 @@ public final class SimulationCounters
     public long of(final SimulatedFault fault)
     {
         return faults.getOrDefault(fault, 0L);
+    }
+
+    public long of(final LoanEvent event)
+    {
+        return loans.getOrDefault(event, 0L);
     }
 
     public long events()

@@ -129,8 +129,13 @@ public final class SimulatedWorld
         {
             final List<GameType> types = new ArrayList<>(gameTypes.subList(0, i == 0 ? 2 : 1));
             features.forEach((feature) -> types.addAll(feature.gameTypes()));
-            add(new SimulatedGameNode(FIRST_GAME_NODE_ID + i, context, random.split(), shape.capacity(), types)
-                .withFrontNode(i < sessionNodes.size() && i % 2 == 0 ? sessionNodes.get(i).nodeId() : 0));
+            final SimulatedGameNode node =
+                new SimulatedGameNode(FIRST_GAME_NODE_ID + i, context, random.split(), shape.capacity(), types);
+            if (i < sessionNodes.size() && i % 2 == 0)
+            {
+                node.formFrontNode(sessionNodes.get(i));
+            }
+            add(node);
         }
         add(loadNode);
     }
