@@ -216,7 +216,7 @@ public final class PlayPublisher
             isInTick && collect(instanceId, seat.nodeId, seat.userId, seat.attachedEventSeq) ||
             sendAlone(instanceId, seat))
         {
-            seat.sentMark = delivery.mark();
+            seat.onSent(delivery);
             sent.increment();
             return true;
         }

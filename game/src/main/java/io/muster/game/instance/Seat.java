@@ -11,6 +11,7 @@ import io.muster.game.output.ResendTimer;
 import io.muster.game.output.StateWindow;
 import io.muster.game.output.UnackedOutputs;
 import io.muster.game.output.UnackedStates;
+import io.muster.node.play.Delivery;
 import io.muster.node.play.LentSocket;
 import org.agrona.DirectBuffer;
 
@@ -66,10 +67,12 @@ final class Seat
     long takenNs;
     /** The socket of the player while the worker has borrowed it, or null. */
     LentSocket socket;
-    /** The mark of the last delivery, or 0 if another packet has followed it. */
+    /** The mark of the last delivery, or 0 if it was a repetition or another packet has followed it. */
     long sentMark;
 
     private long repeatRepliedNs;
+    private long highestSentOutputSeq;
+    private long highestSentStateSeq;
     private final OutputLimits limits;
     private final BufferBudget memory;
     private final ResendTimer outputsTimer = new ResendTimer();
@@ -110,6 +113,8 @@ final class Seat
         attachment = 0;
         queuedInputSeq = 0;
         appliedInputSeq = 0;
+        highestSentOutputSeq = 0;
+        highestSentStateSeq = 0;
         droppedInputs = 0;
         inputBytesQueued = 0;
         isTickQueued = false;
@@ -117,6 +122,21 @@ final class Seat
         nextReplyNs = nowNs;
         takenNs = nowNs;
         repeatRepliedNs = nowNs - REPEAT_REPLY_NS;
+    }
+
+    /** Notes a sent delivery. A repetition has no mark, since the session node may have written only the first copy. */
+    void onSent(final Delivery delivery)
+    {
+        final boolean isRepeated = delivery.seq <= (delivery.isOutput() ? highestSentOutputSeq : highestSentStateSeq);
+        sentMark = isRepeated ? 0 : delivery.mark();
+        if (delivery.isOutput())
+        {
+            highestSentOutputSeq = Math.max(highestSentOutputSeq, delivery.seq);
+        }
+        else
+        {
+            highestSentStateSeq = Math.max(highestSentStateSeq, delivery.seq);
+        }
     }
 
     /** Returns a borrowed socket, so that later deliveries stay behind a packet that takes the way between nodes. */
