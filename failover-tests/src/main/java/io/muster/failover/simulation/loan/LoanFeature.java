@@ -17,10 +17,13 @@ import static io.muster.failover.simulation.world.SimulatedWorld.MS;
  */
 public final class LoanFeature implements SimulatedFeature
 {
-    private static final long DELAY_NS_MAX = 250 * MS;
+    private static final long SHORT_DELAY_NS_MAX = 250 * MS;
+    /** Longer than the time after which a game node sends its outputs again. */
+    private static final long LONG_DELAY_NS_MAX = 1_500 * MS;
 
     private SimulatedWorld world;
     private SeededRandom random;
+    private long delayNsMax;
     private boolean isHealed;
 
     @Override
@@ -34,6 +37,7 @@ public final class LoanFeature implements SimulatedFeature
     {
         world = joined;
         random = world.splitRandom();
+        delayNsMax = random.below(4) == 0 ? SHORT_DELAY_NS_MAX : LONG_DELAY_NS_MAX;
         world.players().addFacet((player) -> new BusyFacet(player, world.players().players()));
     }
 
@@ -46,8 +50,8 @@ public final class LoanFeature implements SimulatedFeature
             final int game = drawAddress(SimulatedGameNode.class);
             final boolean isToGame = random.below(2) == 0;
             world.cluster().network()
-                .delay(isToGame ? session : game, isToGame ? game : session, random.between(0, DELAY_NS_MAX));
-            world.schedule().schedule(random.between(1, DELAY_NS_MAX), this::start);
+                .delay(isToGame ? session : game, isToGame ? game : session, random.between(0, delayNsMax));
+            world.schedule().schedule(random.between(1, delayNsMax), this::start);
         }
     }
 
