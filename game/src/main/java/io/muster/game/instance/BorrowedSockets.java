@@ -34,6 +34,8 @@ public final class BorrowedSockets
     private SocketLender lender;
     private Instance reading;
     private long readNs;
+    /** The time of the last read that found a socket. */
+    private long borrowedNs;
 
     BorrowedSockets(final InstanceRegistry instances)
     {
@@ -50,6 +52,12 @@ public final class BorrowedSockets
     public boolean isBorrowing()
     {
         return lender != null && lender.isLending();
+    }
+
+    /** True if the worker has had a socket at its recent ticks. */
+    boolean hasAny()
+    {
+        return isBorrowing() && readNs - borrowedNs <= TICK_NS_MAX;
     }
 
     boolean isBorrowingFrom(final int nodeId)
@@ -110,6 +118,7 @@ public final class BorrowedSockets
             if (seat.nodeId == nodeId)
             {
                 read(seat);
+                borrowedNs = seat.socket == null ? borrowedNs : nowNs;
                 isAwaited |= seat.socket != null || expectsOffers;
             }
         }

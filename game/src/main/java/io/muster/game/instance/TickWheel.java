@@ -36,6 +36,13 @@ public final class TickWheel
     /** The time that the ticks of such a group may take together. */
     private static final long GROUP_NS_MAX = 1_000_000;
 
+    /**
+     * The same for a worker with borrowed sockets. Each instance reads just before its own tick and writes just after
+     * it, so its players do not wait for the rest of the group.
+     */
+    private static final int BORROWING_GROUP = 16;
+    private static final long BORROWING_GROUP_NS_MAX = 6_000_000;
+
     /** Ticks over which their mean duration is smoothed. */
     private static final int MEAN_TICKS = 256;
 
@@ -103,11 +110,11 @@ public final class TickWheel
         return count == 0 && reserved == 0;
     }
 
-    /** Adds an instance. Its next tick is due within one interval. */
-    public void add(final Instance instance)
+    /** Adds an instance. Its next tick is due within one interval. @param hasSockets true if the worker has any. */
+    void add(final Instance instance, final boolean hasSockets)
     {
         skipEmptySlots(clock.nanoTime());
-        final int slot = slotForNew();
+        final int slot = slotForNew(hasSockets);
 
         if (counts[slot] == slots[slot].length)
         {
@@ -124,10 +131,11 @@ public final class TickWheel
     }
 
     /** Returns the first slot whose group is not full, or else the slot with the fewest instances. */
-    private int slotForNew()
+    private int slotForNew(final boolean hasSockets)
     {
-        final int wanted = Math.max(GROUP_MIN, Math.min(GROUP_MAX, count / 2));
-        final long group = Math.max(1, Math.min(wanted, GROUP_NS_MAX / Math.max(1, meanTickNs)));
+        final int wanted = hasSockets ? BORROWING_GROUP : Math.max(GROUP_MIN, Math.min(GROUP_MAX, count / 2));
+        final long groupNsMax = hasSockets ? BORROWING_GROUP_NS_MAX : GROUP_NS_MAX;
+        final long group = Math.max(1, Math.min(wanted, groupNsMax / Math.max(1, meanTickNs)));
         int slot = 0;
         for (int i = 1; i < SLOTS && counts[slot] >= group; i++)
         {
