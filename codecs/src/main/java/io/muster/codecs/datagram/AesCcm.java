@@ -1,9 +1,15 @@
 package io.muster.codecs.datagram;
 
+import org.agrona.BitUtil;
+
 import javax.crypto.Cipher;
-import javax.crypto.ShortBufferException;
+import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.security.GeneralSecurityException;
+import java.util.Arrays;
 
 /**
  * AES in the mode CCM of RFC 3610, with a nonce of 13 bytes. It needs only the block cipher, which is all that Mono
@@ -19,11 +25,17 @@ final class AesCcm
     private static final int HAS_HEADER = 0x40;
     /** The flag for lengths and counters of two bytes. */
     private static final int TWO_BYTES = 1;
+    /** The first block, the header, and the longest text. */
+    private static final int FORMATTED_BYTES_MAX = BitUtil.align(2 * BLOCK_BYTES + UdpEnvelope.BYTES_MAX, BLOCK_BYTES);
 
-    private final byte[] block = new byte[BLOCK_BYTES];
-    private final byte[] mac = new byte[BLOCK_BYTES];
-    private final byte[] pad = new byte[BLOCK_BYTES];
-    private final Cipher aes;
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+    /** The input and the output of the ciphers. Many players share a thread, whose arrays stay in the cache. */
+    private static final ThreadLocal<byte[][]> BLOCKS = ThreadLocal.withInitial(() -> new byte[2][FORMATTED_BYTES_MAX]);
+
+    private final byte[] tag = new byte[BLOCK_BYTES];
+    /** Each cipher takes all blocks of a packet in one call, which costs much less than a call for each. */
+    private final Cipher chained;
+    private final Cipher single;
     private final int tagBytes;
 
     AesCcm(final byte[] key, final int tagBytes)
@@ -31,8 +43,11 @@ final class AesCcm
         this.tagBytes = tagBytes;
         try
         {
-            aes = Cipher.getInstance("AES/ECB/NoPadding");
-            aes.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"));
+            final SecretKeySpec secret = new SecretKeySpec(key, "AES");
+            chained = Cipher.getInstance("AES/CBC/NoPadding");
+            chained.init(Cipher.ENCRYPT_MODE, secret, new IvParameterSpec(new byte[BLOCK_BYTES]));
+            single = Cipher.getInstance("AES/ECB/NoPadding");
+            single.init(Cipher.ENCRYPT_MODE, secret);
         }
         catch (final GeneralSecurityException ex)
         {
@@ -43,69 +58,70 @@ final class AesCcm
     /** Encrypts the text in place, and appends the tag. @param headerBytes 1 to 14. */
     void seal(final byte[] nonce, final byte[] packet, final int headerBytes, final int textBytes)
     {
-        authenticate(nonce, packet, headerBytes, textBytes);
-        System.arraycopy(mac, 0, packet, headerBytes + textBytes, tagBytes);
-        applyKeyStream(nonce, packet, headerBytes, textBytes);
+        final byte[][] blocks = BLOCKS.get();
+        authenticate(nonce, packet, headerBytes, textBytes, blocks);
+        System.arraycopy(tag, 0, packet, headerBytes + textBytes, tagBytes);
+        applyKeyStream(nonce, packet, headerBytes, textBytes, blocks);
     }
 
     /** Decrypts the text in place. Returns false if the tag is wrong; the text means nothing then. */
     boolean open(final byte[] nonce, final byte[] packet, final int headerBytes, final int textBytes)
     {
-        applyKeyStream(nonce, packet, headerBytes, textBytes);
-        authenticate(nonce, packet, headerBytes, textBytes);
+        final byte[][] blocks = BLOCKS.get();
+        applyKeyStream(nonce, packet, headerBytes, textBytes, blocks);
+        authenticate(nonce, packet, headerBytes, textBytes, blocks);
         int difference = 0;
         for (int i = 0; i < tagBytes; i++)
         {
-            difference |= mac[i] ^ packet[headerBytes + textBytes + i];
+            difference |= tag[i] ^ packet[headerBytes + textBytes + i];
         }
         return difference == 0;
     }
 
-    private void authenticate(final byte[] nonce, final byte[] packet, final int headerBytes, final int textBytes)
+    /** Computes the CBC-MAC of a header and a plain text, to {@link #tag}. */
+    private void authenticate(
+        final byte[] nonce, final byte[] packet, final int headerBytes, final int textBytes, final byte[][] blocks)
     {
-        encrypt(HAS_HEADER | (tagBytes - 2) / 2 << 3 | TWO_BYTES, nonce, textBytes, mac);
-        mac[1] ^= (byte)headerBytes;
-        absorb(packet, 0, headerBytes, 2);
-        for (int at = 0; at < textBytes; at += BLOCK_BYTES)
+        final byte[] in = blocks[0];
+        final int length = 2 * BLOCK_BYTES + BitUtil.align(textBytes, BLOCK_BYTES);
+        Arrays.fill(in, BLOCK_BYTES, length, (byte)0);
+        putBlock(in, 0, HAS_HEADER | (tagBytes - 2) / 2 << 3 | TWO_BYTES, nonce, textBytes);
+        in[BLOCK_BYTES + 1] = (byte)headerBytes;
+        System.arraycopy(packet, 0, in, BLOCK_BYTES + 2, headerBytes);
+        System.arraycopy(packet, headerBytes, in, 2 * BLOCK_BYTES, textBytes);
+        encrypt(chained, blocks, length);
+        System.arraycopy(blocks[1], length - BLOCK_BYTES, tag, 0, BLOCK_BYTES);
+    }
+
+    /** Encrypts or decrypts the text and the tag after it. The first block of the stream is for the tag. */
+    private void applyKeyStream(
+        final byte[] nonce, final byte[] packet, final int offset, final int length, final byte[][] blocks)
+    {
+        final int count = 1 + Math.ceilDiv(length, BLOCK_BYTES);
+        for (int i = 0; i < count; i++)
         {
-            absorb(packet, headerBytes + at, Math.min(BLOCK_BYTES, textBytes - at), 0);
+            putBlock(blocks[0], i * BLOCK_BYTES, TWO_BYTES, nonce, i);
         }
-        encrypt(TWO_BYTES, nonce, 0, pad);
-        xor(pad, 0, mac, 0, BLOCK_BYTES);
+        encrypt(single, blocks, count * BLOCK_BYTES);
+        xor(blocks[1], BLOCK_BYTES, packet, offset, length);
+        xor(blocks[1], 0, packet, offset + length, tagBytes);
     }
 
-    private void absorb(final byte[] packet, final int offset, final int length, final int blockOffset)
+    private static void putBlock(final byte[] to, final int at, final int flags, final byte[] nonce, final int number)
     {
-        System.arraycopy(mac, 0, block, 0, BLOCK_BYTES);
-        xor(packet, offset, block, blockOffset, length);
-        encryptBlock(mac);
+        to[at] = (byte)flags;
+        System.arraycopy(nonce, 0, to, at + 1, NONCE_BYTES);
+        to[at + BLOCK_BYTES - 2] = (byte)(number >>> Byte.SIZE);
+        to[at + BLOCK_BYTES - 1] = (byte)number;
     }
 
-    private void applyKeyStream(final byte[] nonce, final byte[] packet, final int offset, final int length)
-    {
-        for (int at = 0; at < length; at += BLOCK_BYTES)
-        {
-            encrypt(TWO_BYTES, nonce, at / BLOCK_BYTES + 1, pad);
-            xor(pad, 0, packet, offset + at, Math.min(BLOCK_BYTES, length - at));
-        }
-    }
-
-    private void encrypt(final int flags, final byte[] nonce, final int number, final byte[] result)
-    {
-        block[0] = (byte)flags;
-        System.arraycopy(nonce, 0, block, 1, NONCE_BYTES);
-        block[BLOCK_BYTES - 2] = (byte)(number >>> Byte.SIZE);
-        block[BLOCK_BYTES - 1] = (byte)number;
-        encryptBlock(result);
-    }
-
-    private void encryptBlock(final byte[] result)
+    private static void encrypt(final Cipher cipher, final byte[][] blocks, final int length)
     {
         try
         {
-            aes.update(block, 0, BLOCK_BYTES, result, 0);
+            cipher.doFinal(blocks[0], 0, length, blocks[1], 0);
         }
-        catch (final ShortBufferException ex)
+        catch (final GeneralSecurityException ex)
         {
             throw new IllegalStateException(ex);
         }
@@ -113,7 +129,12 @@ final class AesCcm
 
     private static void xor(final byte[] from, final int start, final byte[] to, final int offset, final int length)
     {
-        for (int i = 0; i < length; i++)
+        int i = 0;
+        for (; i + Long.BYTES <= length; i += Long.BYTES)
+        {
+            WORDS.set(to, offset + i, (long)WORDS.get(to, offset + i) ^ (long)WORDS.get(from, start + i));
+        }
+        for (; i < length; i++)
         {
             to[offset + i] ^= from[start + i];
         }
