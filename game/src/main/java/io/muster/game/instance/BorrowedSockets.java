@@ -16,11 +16,6 @@ import java.util.concurrent.TimeUnit;
  */
 public final class BorrowedSockets
 {
-    /** The longest time between two reads of a socket. A game with 30 ticks a second needs no further read. */
-    static final long UNREAD_NS_MAX = TimeUnit.MILLISECONDS.toNanos(Long.getLong("x.gap", 35));
-
-    /** Sockets are read before they are due if the worker is awake anyway, but not this soon after their last read. */
-    private static final long UNREAD_NS_MIN = TimeUnit.MILLISECONDS.toNanos(15);
     /** The session node lends no socket to a slower game. */
     private static final long TICK_NS_MAX = TimeUnit.MILLISECONDS.toNanos(125);
 
@@ -82,8 +77,7 @@ public final class BorrowedSockets
      */
     public void readBetweenTicks(final long wakeNs, final long nowNs)
     {
-        while (!waiting.isEmpty() && nowNs - waiting.peekLong() >= UNREAD_NS_MIN &&
-            (wakeNs - waiting.peekLong() > UNREAD_NS_MAX || nowNs - waiting.peekLong() >= UNREAD_NS_MAX))
+        while (!waiting.isEmpty() && isDue(waiting.peekLong(), wakeNs, nowNs))
         {
             waiting.pollLong();
             final Instance instance = instances.byId(waiting.pollLong());
@@ -99,10 +93,17 @@ public final class BorrowedSockets
         }
     }
 
+    /** A read that the worker would have to wake for may come early, but not much earlier than halfway. */
+    private boolean isDue(final long lastNs, final long wakeNs, final long nowNs)
+    {
+        final long unreadNsMax = lender.unreadNsMax();
+        return nowNs - lastNs >= (wakeNs - lastNs > unreadNsMax ? unreadNsMax * 3 / 7 : unreadNsMax);
+    }
+
     /** Returns the time until {@link #readBetweenTicks} is due. */
     public long untilReadNs(final long nowNs)
     {
-        return waiting.isEmpty() ? Long.MAX_VALUE : waiting.peekLong() + UNREAD_NS_MAX - nowNs;
+        return waiting.isEmpty() ? Long.MAX_VALUE : waiting.peekLong() + lender.unreadNsMax() - nowNs;
     }
 
     private void read(final Instance instance, final long tickNs, final long nowNs)
@@ -124,7 +125,7 @@ public final class BorrowedSockets
         }
         reading = null;
         lender.endBatch();
-        if (isAwaited && tickNs - nowNs > UNREAD_NS_MAX)
+        if (isAwaited && tickNs - nowNs > lender.unreadNsMax())
         {
             waiting.addLong(nowNs);
             waiting.addLong(instance.id());

@@ -97,9 +97,10 @@ class BorrowedSocketsTest
     }
 
     @ParameterizedTest
-    @CsvSource({ "at-10, 30", "at-20, 40", "at-30, 30" })
-    void shouldReadEachSocketOftenEnoughAndNoMore(final String game, final int readsPerSecond)
+    @CsvSource({ "at-10, 35, 30", "at-20, 35, 40", "at-30, 35, 30", "at-20, 51, 20", "at-20, 23, 60" })
+    void shouldReadEachSocketOftenEnoughAndNoMore(final String game, final int unreadMsMax, final int readsPerSecond)
     {
+        lender.unreadMsMax = unreadMsMax;
         start(game);
         final Socket socket = lend(ADA);
         socket.readsMs.clear();
@@ -111,7 +112,7 @@ class BorrowedSocketsTest
 
         final List<Long> reads = socket.readsMs;
         assertEquals(3 * readsPerSecond, reads.size(), 2, reads::toString);
-        assertTrue(IntStream.range(1, reads.size()).allMatch((i) -> reads.get(i) - reads.get(i - 1) <= 35),
+        assertTrue(IntStream.range(1, reads.size()).allMatch((i) -> reads.get(i) - reads.get(i - 1) <= unreadMsMax),
             reads::toString);
     }
 

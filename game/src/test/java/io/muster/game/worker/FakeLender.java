@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -19,6 +20,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 /** A session node that lends sockets in memory. It fails a worker that uses a socket after giving it back. */
 final class FakeLender implements SocketLender
 {
+    long unreadMsMax = 35;
+
     private final Map<Long, Socket> offersByUser = new HashMap<>();
     private final LongSupplier timeMs;
     private Socket writing;
@@ -45,6 +48,12 @@ final class FakeLender implements SocketLender
     public boolean isLending()
     {
         return true;
+    }
+
+    @Override
+    public long unreadNsMax()
+    {
+        return TimeUnit.MILLISECONDS.toNanos(unreadMsMax);
     }
 
     @Override

@@ -23,7 +23,8 @@ public final class TickPace
     public static final long WAIT_MAX_NS = TimeUnit.MILLISECONDS.toNanos(3);
 
     /** A read waits for a tick that is due within so many intervals. Requests and relayed inputs wait with it. */
-    private static final int LOCAL_INTERVALS = 4;
+    public static final int LOCAL_INTERVALS = 4;
+
     private static final int RELAYING_INTERVALS = 2;
 
     private volatile Reader[] readers = {};

@@ -112,8 +112,8 @@ public final class Gateway implements AutoCloseable
             new DatagramPort(settings.datagrams, settings.lag, settings.advertised.host, counters, errors::codeOf);
         final ConnectionLimits limits = new ConnectionLimits(settings.limits, gatewayCounters.bufferedBytes);
         final IdleConnections idle = new IdleConnections(limits);
-        final SocketLoans<LentConnection> loans = new SocketLoans<>(settings.lendingInputsPerSecond(),
-            () -> new WorkerSockets(
+        final SocketLoans<LentConnection> loans = new SocketLoans<>(
+            settings.lendingInputsPerSecond(), settings.lentUnreadNsMax(), () -> new WorkerSockets(
             settings, limits, new FrameCapture(capture.createRing()), gatewayCounters, overload.workers), counters);
         final OutboundRing[] rings = new OutboundRing[settings.eventLoops];
         final EventLoopWaker[] wakers = new EventLoopWaker[settings.eventLoops];

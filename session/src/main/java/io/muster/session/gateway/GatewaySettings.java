@@ -3,6 +3,7 @@ package io.muster.session.gateway;
 import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.Preflight;
+import io.muster.node.play.TickPace;
 import io.muster.node.settings.Settings;
 import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.address.AdvertisedAddress;
@@ -26,6 +27,8 @@ public final class GatewaySettings
     static final int REFUSED_CONNECTIONS_MAX = 64;
 
     private static final int SWEEP_MS_MAX = 200;
+    /** A loan adds at most 20 ms to the wait of a request. The last millisecond is for the timer of the worker. */
+    private static final long LENT_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(19);
 
     public final String host;
     public final String tcpHost;
@@ -138,6 +141,12 @@ public final class GatewaySettings
     {
         return gatherNs == 0 || lag.isEnabled() ? Long.MAX_VALUE :
             GatheringIoHandler.EAGER_READS * TimeUnit.SECONDS.toNanos(1) / gatherNs;
+    }
+
+    /** Returns the longest time between two reads of a lent socket. */
+    long lentUnreadNsMax()
+    {
+        return TickPace.LOCAL_INTERVALS * gatherNs + LENT_WAIT_NS;
     }
 
     /** Returns the number of steps of a check of all connections, which takes at most a quarter of a heartbeat. */

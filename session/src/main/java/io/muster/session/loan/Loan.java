@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Loan<C> implements LentSocket
 {
-    /** A worker that has not read for this long is stuck, or no longer has the instance. */
-    private static final long UNREAD_NS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+    /** A worker whose read is this late is stuck, or no longer has the instance. */
+    private static final long LATE_NS_MAX = TimeUnit.MILLISECONDS.toNanos(65);
 
     private static final int IDLE = 0;
     private static final int LOCKED = 1;
@@ -58,7 +58,7 @@ public final class Loan<C> implements LentSocket
     /** True if the event loop must take the connection back, although it has nothing to write. */
     public boolean isOver(final long nowNs)
     {
-        return state == ENDED || nowNs - readNs > UNREAD_NS_MAX;
+        return state == ENDED || nowNs - readNs > loans.unreadNsMax + LATE_NS_MAX;
     }
 
     /** Ends the loan. Called once, by the event loop, which owns the connection again afterwards. */

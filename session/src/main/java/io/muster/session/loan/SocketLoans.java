@@ -13,6 +13,7 @@ import java.util.function.Supplier;
  */
 public final class SocketLoans<C>
 {
+    final long unreadNsMax;
     final LoanCounters counters;
 
     private final Long2ObjectHashMap<Loan<C>> offersByUser = new Long2ObjectHashMap<>();
@@ -23,10 +24,16 @@ public final class SocketLoans<C>
 
     /**
      * @param inputsPerSecondMin of the node, from which it lends.
+     * @param unreadNsMax        the longest time between two reads of a worker.
      * @param accesses           returns the access for one worker.
      */
-    public SocketLoans(final long inputsPerSecondMin, final Supplier<SocketAccess<C>> accesses, final Counters counters)
+    public SocketLoans(
+        final long inputsPerSecondMin,
+        final long unreadNsMax,
+        final Supplier<SocketAccess<C>> accesses,
+        final Counters counters)
     {
+        this.unreadNsMax = unreadNsMax;
         this.inputsPerSecondMin = inputsPerSecondMin;
         this.accesses = accesses;
         this.counters = new LoanCounters(counters);
@@ -35,7 +42,7 @@ public final class SocketLoans<C>
     /** Returns the loans of a node that never lends. */
     public static SocketLoans<Void> none()
     {
-        return new SocketLoans<>(Long.MAX_VALUE, () -> null, new Counters());
+        return new SocketLoans<>(Long.MAX_VALUE, 0, () -> null, new Counters());
     }
 
     /** Returns the lender for one worker, or null until this node lends, since its buffers need memory. */

@@ -53,6 +53,12 @@ final class WorkerLender<C> implements SocketLender
     }
 
     @Override
+    public long unreadNsMax()
+    {
+        return loans.unreadNsMax;
+    }
+
+    @Override
     public LentSocket take(final long instanceId, final long userId)
     {
         final Loan<C> loan = loans.take(instanceId, userId);

@@ -11,6 +11,7 @@ import io.muster.session.ring.InboundRing;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Lends the connections of a simulated gateway, and takes them back, also at random moments.
@@ -34,7 +35,8 @@ final class SimulatedLoans
     SimulatedLoans(final SimulatedSessionNode node)
     {
         this.node = node;
-        offers = new SocketLoans<>(0, () -> new SimulatedSocketAccess(this, node), new Counters());
+        offers = new SocketLoans<>(
+            0, TimeUnit.MILLISECONDS.toNanos(35), () -> new SimulatedSocketAccess(this, node), new Counters());
     }
 
     /** Lets the workers of a game node borrow. */
