@@ -29,7 +29,7 @@ public final class BorrowedSockets
     private SocketLender lender;
     private Instance reading;
     private long readNs;
-    /** The time of the last read that found a socket. */
+    /** The time of the last read that has found a socket. */
     private long borrowedNs;
 
     BorrowedSockets(final InstanceRegistry instances)

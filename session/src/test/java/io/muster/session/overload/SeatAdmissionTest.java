@@ -28,6 +28,7 @@ class SeatAdmissionTest
     private long nowNs;
     /** The time that the loop works for a seat in each 20 ms. */
     private long seatNs;
+    private long lentSeatNs;
 
     @Test
     void shouldKeepTheSeatsNearWhatTheMachineCarries()
@@ -46,6 +47,18 @@ class SeatAdmissionTest
         final IntSummaryStatistics start = IntStream.range(0, 30).map((i) -> play(1, 2_000)).summaryStatistics();
         final IntSummaryStatistics taken = IntStream.range(0, 120).map((i) -> play(1, 2_000)).summaryStatistics();
         assertTrue(start.getMax() < 2_000, start::toString);
+        assertTrue(taken.getMin() > 900 && taken.getMax() < 1_400, taken::toString);
+    }
+
+    @Test
+    void shouldKeepTheSameReserveWhenAWorkerHasTheSockets()
+    {
+        overload.workers.addWorker();
+        lentSeatNs = 20 * MS / 2_000;
+
+        play(30, 2_000);
+
+        final IntSummaryStatistics taken = IntStream.range(0, 120).map((i) -> play(1, 2_000)).summaryStatistics();
         assertTrue(taken.getMin() > 900 && taken.getMax() < 1_400, taken::toString);
     }
 
@@ -79,6 +92,7 @@ class SeatAdmissionTest
             if (i % 200 == 0)
             {
                 loop.onTimer((seats.size() > capacity ? 30 : 5) * MS, nowNs);
+                overload.workers.add(seats.size() * lentSeatNs);
                 load.onPass(Math.max(0, 20 * MS - seats.size() * seatNs), nowNs);
             }
             if (admission.tryAdmit(nowNs))
