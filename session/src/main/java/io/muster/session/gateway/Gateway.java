@@ -15,6 +15,7 @@ import io.muster.session.frame.FrameCapture;
 import io.muster.session.frame.RefusalCounters;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.limit.ConnectionLimits;
+import io.muster.session.loan.SocketAccess;
 import io.muster.session.loan.SocketLoans;
 import io.muster.session.overload.LoopLateness;
 import io.muster.session.overload.Overload;
@@ -45,6 +46,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The sockets for players, over TCP and WebSocket, with or without TLS. Converts received bytes to messages in {@link
@@ -112,9 +114,10 @@ public final class Gateway implements AutoCloseable
             new DatagramPort(settings.datagrams, settings.lag, settings.advertised.host, counters, errors::codeOf);
         final ConnectionLimits limits = new ConnectionLimits(settings.limits, gatewayCounters.bufferedBytes);
         final IdleConnections idle = new IdleConnections(limits);
-        final SocketLoans<LentConnection> loans = new SocketLoans<>(
-            settings.lendingInputsPerSecond(), settings.lentUnreadNsMax(), () -> new WorkerSockets(
-            settings, limits, new FrameCapture(capture.createRing()), gatewayCounters, overload.workers), counters);
+        final Supplier<SocketAccess<LentConnection>> workerSockets = () -> new WorkerSockets(
+            settings, limits, new FrameCapture(capture.createRing()), gatewayCounters, overload.workers);
+        final SocketLoans<LentConnection> loans =
+            new SocketLoans<>(settings.lendingInputsPerSecond(), settings.lentUnreadNsMax(), workerSockets, counters);
         final OutboundRing[] rings = new OutboundRing[settings.eventLoops];
         final EventLoopWaker[] wakers = new EventLoopWaker[settings.eventLoops];
         for (final EventExecutor eventLoop : eventLoops)
