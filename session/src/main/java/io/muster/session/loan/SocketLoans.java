@@ -1,5 +1,6 @@
 package io.muster.session.loan;
 
+import io.muster.node.error.CodedException;
 import io.muster.node.play.SocketLender;
 import io.muster.node.status.Counters;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -21,6 +22,7 @@ public final class SocketLoans<C>
     private final Supplier<SocketAccess<C>> accesses;
     private volatile boolean hasOffers;
     private volatile boolean isLending;
+    private volatile boolean lacksMemory;
 
     /**
      * @param inputsPerSecondMin of the node, from which it lends.
@@ -48,7 +50,17 @@ public final class SocketLoans<C>
     /** Returns the lender for one worker, or null until this node lends, since its buffers need memory. */
     public SocketLender newLenderOrNull()
     {
-        return isLending ? new WorkerLender<>(this, accesses.get()) : null;
+        try
+        {
+            return isLending ? new WorkerLender<>(this, accesses.get()) : null;
+        }
+        catch (final OutOfMemoryError | CodedException noMemory)
+        {
+            // This worker would take no offer. The way between the nodes needs no further memory.
+            lacksMemory = true;
+            isLending = false;
+            return null;
+        }
     }
 
     /**
@@ -109,6 +121,6 @@ public final class SocketLoans<C>
     /** Begins or ends the lending. Called by the agent. */
     public void onInputRate(final long inputsPerSecond)
     {
-        isLending = inputsPerSecond >= inputsPerSecondMin;
+        isLending = inputsPerSecond >= inputsPerSecondMin && !lacksMemory;
     }
 }
