@@ -64,6 +64,10 @@ final class MessageFlow
     private static final Pattern SPOOL =
         Pattern.compile("game (store\\.)?(OwnerWrites|EarlierWrites|WriteMessages).* \\S+WriteOwnerDecoder");
 
+    /** A worker reads its held outputs back, to write them to lent sockets as the session node would. */
+    private static final Pattern HELD_OUTPUTS =
+        Pattern.compile("(game (instance\\.)?PlayPublisher|node (play\\.)?Delivery)(\\.java)? \\S+TickOutputsDecoder");
+
     private static final Pattern USE = Pattern.compile(
         "^ +io\\.muster\\.(\\w+)\\.(\\S+) +-> (io\\.muster\\.codecs\\.(?:\\w+\\.)*\\w+(?:En|De)coder)\\b.*");
 
@@ -89,7 +93,8 @@ final class MessageFlow
             .filter((use) -> !EXEMPT.contains(use.module) && owners.containsKey(use.codec))
             .filter((use) -> !use.className.contains(PROBE) && !use.className.contains(CONVERTER))
             .filter((use) -> !use.className.contains(CAPTURE_READER))
-            .filter((use) -> !SPOOL.matcher(use.module + " " + use.className + " " + use.codec).matches())
+            .filter((use) -> Stream.of(SPOOL, HELD_OUTPUTS).noneMatch(
+                (own) -> own.matcher(use.module + " " + use.className + " " + use.codec).matches()))
             .map((use) -> use.className.contains(LONG_PACKETS) ? new CodecUse("game", use.className, use.codec) : use)
             .forEach(uses::add);
     }

@@ -2,14 +2,13 @@ package io.muster.node.play;
 
 import io.muster.codecs.TickOutputsDecoder;
 import io.muster.codecs.TickOutputsDecoder.DeliveriesDecoder;
-import io.muster.codecs.TickOutputsEncoder.DeliveriesEncoder;
 import org.agrona.DirectBuffer;
 
 /** An output or a state on its way to one player. Each thread reuses one object, which refers to a foreign buffer. */
 public final class Delivery
 {
     /** The key of an output. */
-    public static final short NO_KEY = DeliveriesEncoder.keyNullValue();
+    public static final short NO_KEY = DeliveriesDecoder.keyNullValue();
 
     public short key;
     public long seq;
