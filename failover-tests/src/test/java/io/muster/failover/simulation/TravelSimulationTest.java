@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("simulation")
 class TravelSimulationTest
 {
-    private static final int SEEDS = Boolean.getBoolean("broad") ? 20 : 1;
+    private static final int SEEDS = Boolean.getBoolean("broad") ? 20 : 3;
     private static final int STEPS = SimulationTest.stepsOf(SimulationFocus.TRAVEL);
     private static final long FIRST_SEED = Long.getLong("seed", 1);
 
