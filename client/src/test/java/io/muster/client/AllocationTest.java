@@ -47,6 +47,7 @@ class AllocationTest
     private final Client client;
     private final Player player;
     private long outputs;
+    private boolean isAttached;
     /** Passes only with the rounds, so that a slow server thread causes no timeout. */
     private long nowNs;
 
@@ -57,6 +58,12 @@ class AllocationTest
         client = new Client(settings);
         player = client.player(new PlayerListener()
         {
+            @Override
+            public void onAttached(final Player player)
+            {
+                isAttached = true;
+            }
+
             @Override
             public void onOutput(final Player player, final Output output)
             {
@@ -80,7 +87,8 @@ class AllocationTest
     void shouldNotAllocatePerInputOutputAndHeartbeat()
     {
         player.login("ada");
-        while (player.instanceId() == 0)
+        // Inputs from before Attached are paced by the clock, which stands still while the window of inputs is full.
+        while (!isAttached)
         {
             client.poll(nowNs);
         }
