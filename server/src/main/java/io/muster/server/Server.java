@@ -18,6 +18,7 @@ import io.muster.node.machine.Preflight;
 import io.muster.node.metrics.MetricsText;
 import io.muster.node.process.Node;
 import io.muster.node.settings.Settings;
+import io.muster.node.status.OwnPages;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.SharedThreads;
 import io.muster.operations.cluster.Cluster;
@@ -223,6 +224,7 @@ public final class Server implements Node
     /** Begins the start of all nodes but the game node. They close in the reverse order. */
     public void startNodes()
     {
+        resources.add(OwnPages.call());
         final ServerStatus status = new ServerStatus(plan, () -> hasStarted);
         resources.add(new StatusPage(settings.status, threads.counters, () -> status.readinessProblem() == null))
             .probes(status).metrics(status::writeTo).metrics(this::writeAdminMetrics).start();

@@ -209,6 +209,7 @@ public final class HttpPageServer implements AutoCloseable
             }
             return reply;
         }, onRefusal);
+        OwnPages.add(listener.address(), this);
         return this;
     }
 
@@ -242,9 +243,34 @@ public final class HttpPageServer implements AutoCloseable
         }
         catch (final RuntimeException ex)
         {
-            System.err.println("muster: a request to an HTTP page failed because of a bug: " + ex);
-            return PageReply.of(INTERNAL_ERROR, "an unexpected error; the log of the process names it\n");
+            return replyToBug(ex);
         }
+    }
+
+    /** Returns a page to a caller in this process, or null for a command and for a request that HTTP would refuse. */
+    PageReply readOrNull(final String path, final byte[] bodyOrNull) throws IOException
+    {
+        final Page page = pages.get(path);
+        final byte[] body = bodyOrNull == null ? new byte[0] : bodyOrNull;
+        if (page == null || page.access() == Access.TOKEN || body.length > page.bodyMax() ||
+            !page.method().equals(bodyOrNull == null ? "GET" : "POST"))
+        {
+            return null;
+        }
+        try
+        {
+            return page.handler().handle(new PageRequest(Map.of(), body));
+        }
+        catch (final RuntimeException ex)
+        {
+            return replyToBug(ex);
+        }
+    }
+
+    private static PageReply replyToBug(final RuntimeException bug)
+    {
+        System.err.println("muster: a request to an HTTP page failed because of a bug: " + bug);
+        return PageReply.of(INTERNAL_ERROR, "an unexpected error; the log of the process names it\n");
     }
 
     /** Returns null if the request may be handled. The path and the method are secrets to no one. */
@@ -303,6 +329,7 @@ public final class HttpPageServer implements AutoCloseable
     @Override
     public void close()
     {
+        OwnPages.remove(this);
         listener.close();
     }
 }

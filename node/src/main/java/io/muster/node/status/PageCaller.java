@@ -30,6 +30,11 @@ public record PageCaller(HttpCaller http, PageKey key)
     public HttpReply send(final String url, final Map<String, String> headers, final byte[] bodyOrNull)
         throws IOException
     {
+        final HttpReply own = OwnPages.replyOrNull(URI.create(url), bodyOrNull);
+        if (own != null)
+        {
+            return own;
+        }
         final Map<String, String> all = new HashMap<>(headers);
         key.proof().ifPresent((proof) -> all.put(HttpPageServer.PROOF_HEADER, proof));
 
