@@ -29,8 +29,11 @@ public final class BorrowedSockets
     private SocketLender lender;
     private Instance reading;
     private long readNs;
-    /** The time of the last read that has found a socket. */
-    private long borrowedNs;
+    /**
+     * Keeps the compiler from dropping the loads before the reads. Between two ticks the objects of a seat leave the
+     * cache. The processor fetches those of many seats at the same time, but not across a system call.
+     */
+    private long preloaded;
 
     BorrowedSockets(final InstanceRegistry instances)
     {
@@ -49,10 +52,10 @@ public final class BorrowedSockets
         return lender != null && lender.isLending();
     }
 
-    /** True if the worker has had a socket at its recent ticks. */
-    boolean hasAny()
+    /** True if the process has a session node, which lends once it is busy. */
+    boolean mayBorrow()
     {
-        return isBorrowing() && readNs - borrowedNs <= TICK_NS_MAX;
+        return local.sessionNodeId() != 0;
     }
 
     boolean isBorrowingFrom(final int nodeId)
@@ -100,10 +103,16 @@ public final class BorrowedSockets
         return nowNs - lastNs >= (wakeNs - lastNs > unreadNsMax ? unreadNsMax * 3 / 7 : unreadNsMax);
     }
 
-    /** Returns the time until {@link #readBetweenTicks} is due. */
-    public long untilReadNs(final long nowNs)
+    /** Returns the time until {@link #readBetweenTicks} is due. Reads that need a wake-up are spaced evenly. */
+    public long untilReadNs(final long wakeNs, final long nowNs)
     {
-        return waiting.isEmpty() ? Long.MAX_VALUE : waiting.peekLong() + lender.unreadNsMax() - nowNs;
+        if (waiting.isEmpty())
+        {
+            return Long.MAX_VALUE;
+        }
+        final long lastNs = waiting.peekLong();
+        final long pauses = Math.ceilDiv(wakeNs - lastNs, lender.unreadNsMax());
+        return lastNs + (pauses > 1 ? (wakeNs - lastNs) / pauses : lender.unreadNsMax()) - nowNs;
     }
 
     private void read(final Instance instance, final long tickNs, final long nowNs)
@@ -115,11 +124,14 @@ public final class BorrowedSockets
         boolean isAwaited = false;
         for (int i = 0; i < instance.seats.places(); i++)
         {
+            preloaded += instance.seats.at(i).preload();
+        }
+        for (int i = 0; i < instance.seats.places(); i++)
+        {
             final Seat seat = instance.seats.at(i);
             if (seat.nodeId == nodeId)
             {
                 read(seat);
-                borrowedNs = seat.socket == null ? borrowedNs : nowNs;
                 isAwaited |= seat.socket != null || expectsOffers;
             }
         }

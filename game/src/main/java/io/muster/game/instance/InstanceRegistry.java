@@ -95,7 +95,7 @@ public final class InstanceRegistry
     public void add(final Instance instance, final TickWheel wheel)
     {
         byId.put(instance.id(), instance);
-        wheel.add(instance, sockets.hasAny());
+        wheel.add(instance, sockets.mayBorrow());
         counters.instances.increment();
         counters.countSnapshot(instance, 1);
         counters.instancesAlone.getAndAdd(wantsStandby(instance) ? 1 : 0);

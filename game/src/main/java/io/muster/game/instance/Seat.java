@@ -124,6 +124,13 @@ final class Seat
         repeatRepliedNs = nowNs - REPEAT_REPLY_NS;
     }
 
+    /** Loads what an input and an output need into the cache of the processor. The result has no meaning. */
+    long preload()
+    {
+        return socket == null ? 0 : socket.preload() + queuedInputSeq + highestSentStateSeq + outputs.preload() +
+            states.lastSeq() + round.lastSeq() + (isPlaying() ? 1 : 0);
+    }
+
     /** Notes a sent delivery. A repetition has no mark, since the session node may have written only the first copy. */
     void onSent(final Delivery delivery)
     {

@@ -37,7 +37,7 @@ public final class TickWheel
     private static final long GROUP_NS_MAX = 1_000_000;
 
     /**
-     * The same for a worker with borrowed sockets. Each instance reads just before its own tick and writes just after
+     * The same for a worker that may borrow sockets. Each instance reads just before its own tick and writes just after
      * it, so its players do not wait for the rest of the group.
      */
     private static final int BORROWING_GROUP = 16;
@@ -110,11 +110,11 @@ public final class TickWheel
         return count == 0 && reserved == 0;
     }
 
-    /** Adds an instance. Its next tick is due within one interval. @param hasSockets true if the worker has any. */
-    void add(final Instance instance, final boolean hasSockets)
+    /** Adds an instance. Its next tick is due within one interval. @param mayBorrow true if sockets may be lent. */
+    void add(final Instance instance, final boolean mayBorrow)
     {
         skipEmptySlots(clock.nanoTime());
-        final int slot = slotForNew(hasSockets);
+        final int slot = slotForNew(mayBorrow);
 
         if (counts[slot] == slots[slot].length)
         {
@@ -131,10 +131,10 @@ public final class TickWheel
     }
 
     /** Returns the first slot whose group is not full, or else the slot with the fewest instances. */
-    private int slotForNew(final boolean hasSockets)
+    private int slotForNew(final boolean mayBorrow)
     {
-        final int wanted = hasSockets ? BORROWING_GROUP : Math.max(GROUP_MIN, Math.min(GROUP_MAX, count / 2));
-        final long groupNsMax = hasSockets ? BORROWING_GROUP_NS_MAX : GROUP_NS_MAX;
+        final int wanted = mayBorrow ? BORROWING_GROUP : Math.max(GROUP_MIN, Math.min(GROUP_MAX, count / 2));
+        final long groupNsMax = mayBorrow ? BORROWING_GROUP_NS_MAX : GROUP_NS_MAX;
         final long group = Math.max(1, Math.min(wanted, groupNsMax / Math.max(1, meanTickNs)));
         int slot = 0;
         for (int i = 1; i < SLOTS && counts[slot] >= group; i++)

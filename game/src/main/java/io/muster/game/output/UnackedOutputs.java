@@ -182,6 +182,12 @@ public final class UnackedOutputs
         restore(0);
     }
 
+    /** Loads the oldest output into the cache of the processor. The result has no meaning. */
+    public long preload()
+    {
+        return isEmpty() ? records.tail() : records.intAt(records.head());
+    }
+
     public boolean isEmpty()
     {
         return headSeq == nextSeq;

@@ -146,7 +146,7 @@ public final class WorkerAgent implements Agent
         }
 
         final long untilWorkNs =
-            Math.min(Math.min(untilTickNs, standbys.untilPollNs(nowNs)), instances.sockets.untilReadNs(nowNs));
+            Math.min(Math.min(untilTickNs, standbys.untilPollNs(nowNs)), instances.sockets.untilReadNs(dueNs, nowNs));
         return Math.max(untilWorkNs, tickedNs + POLL_NS - nowNs);
     }
 

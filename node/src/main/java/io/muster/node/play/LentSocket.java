@@ -18,6 +18,12 @@ public interface LentSocket
      */
     boolean continues(int attachment, long inputSeq, long mark);
 
+    /** Loads what a read needs into the cache of the processor. The result has no meaning. */
+    default long preload()
+    {
+        return 0;
+    }
+
     /** Passes what the player has sent to a handler, as SeatInput and SeatAck. The handler may run the game. */
     boolean read(MessageHandler packets, long nowNs);
 

@@ -47,6 +47,12 @@ final class LentConnection
         tls = handler == null ? null : handler.engine();
     }
 
+    /** Returns the descriptor of the native socket, or -1. */
+    int descriptor()
+    {
+        return nativeSocket == null ? -1 : nativeSocket.intValue();
+    }
+
     /** Reads to the beginning of a direct buffer. Returns the number of bytes, or -1 at the end of the stream. */
     int read(final UnsafeBuffer into) throws IOException
     {

@@ -80,6 +80,14 @@ final class WorkerSockets implements SocketAccess<LentConnection>
     }
 
     @Override
+    public long preload(final LentConnection lent)
+    {
+        final Connection connection = lent.connection;
+        return lent.descriptor() + connection.id + connection.sentNs + connection.userId() + connection.fullNs[0] +
+            connection.framing.ordinal();
+    }
+
+    @Override
     public boolean read(final LentConnection lent, final long instanceId, final MessageHandler frames, final long nowNs)
     {
         final Connection connection = lent.connection;

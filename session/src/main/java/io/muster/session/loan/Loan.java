@@ -85,6 +85,12 @@ public final class Loan<C> implements LentSocket
     }
 
     @Override
+    public long preload()
+    {
+        return inputSeq + terms.userId() + lender.access.preload(connection);
+    }
+
+    @Override
     public boolean read(final MessageHandler packets, final long nowNs)
     {
         if (!lock())

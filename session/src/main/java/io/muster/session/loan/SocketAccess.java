@@ -11,6 +11,12 @@ import org.agrona.concurrent.MessageHandler;
  */
 public interface SocketAccess<C>
 {
+    /** As {@link io.muster.node.play.LentSocket#preload}. The connection is not locked, and may be closed. */
+    default long preload(final C connection)
+    {
+        return 0;
+    }
+
     /** Passes the checked inputs and acknowledgements for an instance to a handler. */
     boolean read(C connection, long instanceId, MessageHandler frames, long nowNs);
 
