@@ -50,13 +50,15 @@ public final class DatagramPath
         MALFORMED
     }
 
+    /** The longest delay of an acknowledgement. */
+    public static final long ACK_NS = TimeUnit.MILLISECONDS.toNanos(70);
+
     /** Longer than a tick of 50 ms, so that a running game needs no datagram for a repetition or an acknowledgement. */
     private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(60);
     /** On a link that loses a little, a copy follows each new message, so that a loss costs less than a tick. */
     private static final long COPY_NS = TimeUnit.MILLISECONDS.toNanos(8);
     /** Above a sixth, the loss may come from congestion, which copies would worsen. */
     private static final int COPY_LOSS_MAX = 42;
-    private static final long ACK_NS = TimeUnit.MILLISECONDS.toNanos(70);
     /** An input and its output may each wait so long, and still arrive within a second. */
     private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long PROBE_MIN_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -75,8 +77,8 @@ public final class DatagramPath
     private final ReceivedPackets packets = new ReceivedPackets();
     private final Congestion congestion = new Congestion();
     private final PathEnd end;
-    private final MutableDirectBuffer body;
 
+    private MutableDirectBuffer body;
     private boolean isUp;
     private int packet;
     /** The path is up again when the peer has received a later datagram. */
@@ -123,6 +125,12 @@ public final class DatagramPath
         end.writeNumbering(nextWritten, packet);
     }
 
+    /** Continues with the buffer for bodies of another thread. */
+    public void useBody(final MutableDirectBuffer newBody)
+    {
+        body = newBody;
+    }
+
     /** False for the messages that concern the connection itself. They bypass the path. */
     public static boolean isNumbered(final int templateId)
     {
@@ -144,6 +152,33 @@ public final class DatagramPath
     public boolean isUp()
     {
         return isUp;
+    }
+
+    /** True if {@link #poll} leaves the connection alone, and so does {@link #send} of play that has room. */
+    public boolean isSteady(final long nowNs)
+    {
+        return isUp && acked >= unacked.base && !isFailing(nowNs);
+    }
+
+    /** True if datagrams can carry a further message of this length. */
+    public boolean hasRoom(final int length)
+    {
+        return unacked.hasRoom(length);
+    }
+
+    /** Returns the time before which {@link #poll} of a steady path does nothing. */
+    public long nextPollNs(final long nowNs)
+    {
+        long waitNs = transmittedNs + PROBE_MAX_NS - nowNs;
+        if (acked < unacked.last)
+        {
+            waitNs = Math.min(waitNs, progressNs + STALL_NS - nowNs);
+        }
+        if (secured < unacked.last)
+        {
+            waitNs = Math.min(waitNs, transmitted < unacked.last ? 0 : repeatNs - nowNs);
+        }
+        return nowNs + (isAckDue ? Math.min(waitNs, ackNs - nowNs) : waitNs);
     }
 
     /** True if datagrams pass but the connection does not, as after a change of the address. A client reconnects. */
@@ -210,7 +245,7 @@ public final class DatagramPath
     /** Sends the datagrams that are due. Call it after sending or receiving, and at least every 20 ms. */
     public void poll(final long nowNs)
     {
-        if (isUp && (acked < unacked.last && nowNs - progressNs >= STALL_NS || isUnusable(nowNs)))
+        if (isUp && isFailing(nowNs))
         {
             fallBack(nowNs);
         }
@@ -228,6 +263,11 @@ public final class DatagramPath
         {
             acknowledge(nowNs);
         }
+    }
+
+    private boolean isFailing(final long nowNs)
+    {
+        return acked < unacked.last && nowNs - progressNs >= STALL_NS || isUnusable(nowNs);
     }
 
     private boolean isUnusable(final long nowNs)
@@ -396,8 +436,11 @@ public final class DatagramPath
         isAckDue = true;
     }
 
-    /** A message after a gap is dropped, since the next datagram repeats both. */
-    private void receiveMessages(final DirectBuffer buffer, final int offset, final int length)
+    /**
+     * Passes on the new messages of a body that {@link #onDatagram} has accepted. Call it again to continue after the
+     * end has declined one. A message after a gap is dropped, since the next datagram repeats both.
+     */
+    public void receiveMessages(final DirectBuffer buffer, final int offset, final int length)
     {
         long number = numberAt(buffer, offset + FIRST);
         for (int at = offset + HEADER_BYTES; at < offset + length && nextRead != 0; number++)
@@ -408,6 +451,7 @@ public final class DatagramPath
                 received++;
                 if (entryBytes > LENGTH_BYTES && !end.receive(buffer, at + LENGTH_BYTES, entryBytes - LENGTH_BYTES))
                 {
+                    received--;
                     return;
                 }
             }

@@ -14,6 +14,9 @@ public interface PathEnd
     /** Sends a datagram, or drops it. */
     void transmit(DirectBuffer body, int length);
 
-    /** Receives the next message from a datagram. Returns false if the connection is closed afterwards. */
+    /**
+     * Receives the next message from a datagram. Returns false if the connection is closed, or to decline the message.
+     * Neither it nor the later messages of its datagram count as received then.
+     */
     boolean receive(DirectBuffer buffer, int offset, int length);
 }

@@ -3,19 +3,16 @@ package io.muster.session.datagram;
 import io.muster.codecs.DatagramsOfferedEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.SessionNumberingEncoder;
-import io.muster.codecs.datagram.DatagramFormat;
 import io.muster.codecs.datagram.UdpEnvelope;
 import io.muster.session.frame.BatchClock;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.EventExecutor;
-import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.ObjectHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -28,7 +25,7 @@ public final class DatagramLoop
     private static final int WAITING_MAX = 4_096;
     private static final int FLUSHED_TOGETHER = 64;
 
-    final UnsafeBuffer body = new UnsafeBuffer(new byte[DatagramFormat.BODY_BYTES_MAX]);
+    final DatagramBuffers buffers = new DatagramBuffers();
     final SecureRandom random = new SecureRandom();
     final DatagramCounters counters;
 
@@ -36,8 +33,6 @@ public final class DatagramLoop
     private final ObjectHashSet<PlayerDatagrams> accepted = new ObjectHashSet<>();
     private final ArrayList<PlayerDatagrams> due = new ArrayList<>();
     private final UnsafeBuffer incoming = new UnsafeBuffer(new byte[UdpEnvelope.BYTES_MAX]);
-    private final UnsafeBuffer outgoing = new UnsafeBuffer(new byte[UdpEnvelope.BYTES_MAX]);
-    private final ByteBuffer direct = ByteBuffer.allocateDirect(UdpEnvelope.BYTES_MAX);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final SessionNumberingEncoder numbering = new SessionNumberingEncoder();
     private final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
@@ -87,12 +82,12 @@ public final class DatagramLoop
         accepted.add(player);
     }
 
-    /** Adds all players with datagrams to the next {@link #flush}, for their timers. */
+    /** Adds the players with datagrams to the next {@link #flush}, for their timers. */
     public void pollAll()
     {
         for (final PlayerDatagrams player : accepted)
         {
-            pollSoon(player);
+            player.pollIfDue();
         }
     }
 
@@ -177,7 +172,7 @@ public final class DatagramLoop
         datagram.getBytes(datagram.readerIndex(), incoming.byteArray(), 0, length);
         if (sender == null)
         {
-            player.onBody(incoming, 0, length);
+            player.onWebTransport(incoming, length);
         }
         else
         {
@@ -199,13 +194,5 @@ public final class DatagramLoop
     {
         connection.write(message, 0,
             numbering.wrapAndApplyHeader(message, 0, header).nextSeq(next).lastDatagram(lastPacket).limit());
-    }
-
-    void transmit(
-        final UdpEnvelope envelope, final DirectBuffer sent, final int bodyBytes, final long challenge,
-        final InetSocketAddress to, final DatagramSocket socket)
-    {
-        final int length = envelope.seal(UdpEnvelope.FROM_SESSION, sent, bodyBytes, challenge, outgoing);
-        socket.send(direct.clear().put(outgoing.byteArray(), 0, length).flip(), to);
     }
 }

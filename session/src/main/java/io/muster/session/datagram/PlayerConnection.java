@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 import java.net.InetAddress;
 
 /** The connection of a player, as its datagrams need it. */
-public interface PlayerConnection
+public interface PlayerConnection extends DatagramReceiver
 {
     long id();
 
@@ -15,9 +15,6 @@ public interface PlayerConnection
     /** Writes a message to the socket, and does not capture it. */
     void write(DirectBuffer buffer, int offset, int length);
 
-    /** Charges a datagram to the rate limits. Returns false if the connection is above them, or closing. */
-    boolean admit(int bytes);
-
-    /** Handles a message of the player like one from the socket. Returns false if the connection is closing then. */
-    boolean receive(DirectBuffer buffer, int offset, int length);
+    /** Ends the loan of the datagrams. */
+    void takeBack();
 }

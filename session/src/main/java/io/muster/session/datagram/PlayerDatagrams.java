@@ -7,6 +7,7 @@ import io.muster.codecs.datagram.DatagramPath.Verdict;
 import io.muster.codecs.datagram.PathEnd;
 import io.muster.codecs.datagram.UdpEnvelope;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.session.loan.Loan;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -20,6 +21,9 @@ import java.security.MessageDigest;
  * <p>
  * A player knows its key, but could name another host as its sender. So a new address gets only one short datagram with
  * a challenge for each that it has sent, until a datagram from there returns the challenge.
+ * <p>
+ * Owned by the event loop of the connection, which may lend the path to a worker: see {@link LentDatagrams}. The loop
+ * ends that loan before anything that concerns both the path and the connection.
  */
 public final class PlayerDatagrams implements PathEnd
 {
@@ -45,18 +49,71 @@ public final class PlayerDatagrams implements PathEnd
     /** The gauge that counts this player, or null. */
     private AtomicCounter gauge;
     private boolean isClosed;
+    /** Of the thread that has the path. */
+    private DatagramBuffers buffers;
+    private DatagramReceiver receiver;
+    /** Null before the first loan. */
+    private LentDatagrams lent;
+    /** Null unless the path is lent. The worker never uses this field. */
+    private Loan<?> loan;
 
     PlayerDatagrams(final DatagramLoop loop, final PlayerConnection connection, final byte[] secret)
     {
         this.loop = loop;
         this.connection = connection;
         this.secret = secret;
+        buffers = loop.buffers;
+        receiver = connection;
     }
 
     /** True if the player has accepted the offer. */
     public boolean isAccepted()
     {
         return path != null;
+    }
+
+    /** Returns the side of a worker, or null unless play needs only UDP. Call it after {@link DatagramLoop#flush}. */
+    public LentDatagrams lendableOrNull()
+    {
+        if (isDue || address == null || session != null || !path.isSteady(loop.nowNs()))
+        {
+            return null;
+        }
+        lent = lent == null ? new LentDatagrams(this, path) : lent;
+        lent.planPoll(loop.nowNs());
+        return lent;
+    }
+
+    /** Begins a loan of the path. */
+    public void onLent(final Loan<?> newLoan)
+    {
+        loan = newLoan;
+    }
+
+    /** Continues after a loan. The next flush receives the datagrams that the worker has left. */
+    public void onTakenBack()
+    {
+        loan = null;
+        use(loop.buffers, connection);
+        loop.pollSoon(this);
+    }
+
+    private void takeBack()
+    {
+        if (loan != null)
+        {
+            connection.takeBack();
+        }
+    }
+
+    void use(final DatagramBuffers newBuffers, final DatagramReceiver newReceiver)
+    {
+        if (buffers != newBuffers || receiver != newReceiver)
+        {
+            buffers = newBuffers;
+            receiver = newReceiver;
+            path.useBody(newBuffers.body);
+        }
     }
 
     /** Sends a message by the right path. Returns false if the caller must write it to the connection. */
@@ -66,6 +123,7 @@ public final class PlayerDatagrams implements PathEnd
         {
             return false;
         }
+        takeBack();
         path.send(buffer, offset, length, loop.nowNs());
         loop.pollSoon(this);
         return true;
@@ -78,18 +136,25 @@ public final class PlayerDatagrams implements PathEnd
             length < MessageHeaderDecoder.ENCODED_LENGTH ? 0 : FrameSchema.templateId(buffer, offset);
         if (templateId == PlayerNumberingDecoder.TEMPLATE_ID && length >= NEXT_OFFSET + Long.BYTES)
         {
-            path = path == null ? new DatagramPath(this, loop.body, loop.nowNs()) : path;
+            takeBack();
+            path = path == null ? new DatagramPath(this, buffers.body, loop.nowNs()) : path;
             loop.onAccepted(this);
             path.onNumbering(buffer.getLong(offset + NEXT_OFFSET, ByteOrder.LITTLE_ENDIAN), 0);
             return false;
         }
-        return path == null || !DatagramPath.isNumbered(templateId) || path.onRead(loop.nowNs());
+        if (path == null || !DatagramPath.isNumbered(templateId))
+        {
+            return true;
+        }
+        takeBack();
+        return path.onRead(loop.nowNs());
     }
 
-    /** Writes all messages to the connection that only datagrams have carried. */
-    public void secure()
+    /** Ends a loan. @param isSecured true to write all messages to the connection that only datagrams have carried. */
+    public void beforeClosing(final boolean isSecured)
     {
-        if (path != null)
+        takeBack();
+        if (path != null && isSecured)
         {
             path.secure();
         }
@@ -109,13 +174,21 @@ public final class PlayerDatagrams implements PathEnd
 
     void onUdp(final UnsafeBuffer datagram, final int length, final InetSocketAddress sender, final DatagramSocket at)
     {
-        envelope = envelope == null ? new UdpEnvelope(secret) : envelope;
-        final int bodyBytes = envelope.open(UdpEnvelope.FROM_PLAYER, datagram, length);
+        if (loan != null && at == socket && sender.equals(address) &&
+            lent.mailbox.add(datagram.byteArray(), length, loop.nowNs()))
+        {
+            pollIfDue();
+            return;
+        }
+        final int bodyBytes = loan == null ? open(datagram, length) : openLent(datagram, length);
         if (bodyBytes < 0)
         {
-            loop.counters.forged.increment();
+            return;
         }
-        else if (onBody(datagram, UdpEnvelope.BODY_OFFSET, bodyBytes))
+        takeBack();
+        receiveRest();
+        loop.pollSoon(this);
+        if (onBody(datagram, UdpEnvelope.BODY_OFFSET, bodyBytes, loop.nowNs()))
         {
             socket = at;
             if (!sender.equals(address))
@@ -123,6 +196,40 @@ public final class PlayerDatagrams implements PathEnd
                 onNewAddress(sender, UdpEnvelope.challengeOf(datagram, bodyBytes));
             }
         }
+    }
+
+    /** Opens a datagram before the loan ends, so that a forged one does not end it. */
+    private int openLent(final UnsafeBuffer datagram, final int length)
+    {
+        loan.hold();
+        try
+        {
+            return open(datagram, length);
+        }
+        finally
+        {
+            loan.release();
+        }
+    }
+
+    /** Decrypts a datagram in place. Returns the length of its body, or counts it as forged and returns -1. */
+    int open(final UnsafeBuffer datagram, final int length)
+    {
+        envelope = envelope == null ? new UdpEnvelope(secret) : envelope;
+        final int bodyBytes = envelope.open(UdpEnvelope.FROM_PLAYER, datagram, length);
+        if (bodyBytes < 0)
+        {
+            loop.counters.forged.increment();
+        }
+        return bodyBytes;
+    }
+
+    /** Receives a body from WebTransport. */
+    void onWebTransport(final DirectBuffer body, final int length)
+    {
+        takeBack();
+        loop.pollSoon(this);
+        onBody(body, 0, length, loop.nowNs());
     }
 
     private void onNewAddress(final InetSocketAddress sender, final long response)
@@ -152,6 +259,7 @@ public final class PlayerDatagrams implements PathEnd
         {
             return false;
         }
+        takeBack();
         if (session != null)
         {
             session.close();
@@ -161,16 +269,19 @@ public final class PlayerDatagrams implements PathEnd
     }
 
     /** Returns true for the newest datagram. The first may overtake PlayerNumbering; the player repeats it. */
-    boolean onBody(final DirectBuffer buffer, final int offset, final int length)
+    boolean onBody(final DirectBuffer buffer, final int offset, final int length, final long arrivalNs)
     {
-        if (path == null || !connection.admit(length))
+        if (path == null || !receiver.admit(length))
         {
             loop.counters.shed.increment();
             return false;
         }
         final long lostBefore = path.packetsLost();
-        final Verdict verdict = path.onDatagram(buffer, offset, length, loop.nowNs());
-        loop.counters.lost.getAndAdd(path.packetsLost() - lostBefore);
+        final Verdict verdict = path.onDatagram(buffer, offset, length, arrivalNs);
+        if (path.packetsLost() != lostBefore)
+        {
+            loop.counters.lost.getAndAdd(path.packetsLost() - lostBefore);
+        }
         final AtomicCounter counter = switch (verdict)
         {
             case NEWEST, LATE -> loop.counters.received;
@@ -178,12 +289,26 @@ public final class PlayerDatagrams implements PathEnd
             case MALFORMED -> loop.counters.malformed;
         };
         counter.increment();
-        loop.pollSoon(this);
         return verdict == Verdict.NEWEST;
+    }
+
+    /** Adds this player to the next flush, unless a worker is in time with all its work. */
+    void pollIfDue()
+    {
+        if (loan == null || lent.isDue(loop.nowNs()) || lent.isNeglected(loop.nowNs()))
+        {
+            loop.pollSoon(this);
+        }
     }
 
     void poll()
     {
+        if (loan != null && pollLent())
+        {
+            return;
+        }
+        takeBack();
+        receiveRest();
         if (path != null && !isClosed && (address != null || session != null || path.isUp()))
         {
             path.poll(loop.nowNs());
@@ -193,6 +318,28 @@ public final class PlayerDatagrams implements PathEnd
             }
             countIn(!path.isUp() || isClosed ? null :
                 session == null ? loop.counters.udpPlayers : loop.counters.webTransportPlayers);
+        }
+    }
+
+    /** Serves the timers of a lent path, since a worker wakes only for ticks. Returns false to end the loan. */
+    private boolean pollLent()
+    {
+        loan.hold();
+        try
+        {
+            return !lent.isNeglected(loop.nowNs()) && lent.poll(loop.buffers, loop.nowNs());
+        }
+        finally
+        {
+            loan.release();
+        }
+    }
+
+    private void receiveRest()
+    {
+        if (lent != null)
+        {
+            lent.receiveRest(buffers);
         }
     }
 
@@ -226,7 +373,7 @@ public final class PlayerDatagrams implements PathEnd
     {
         if (isChallenging)
         {
-            loop.transmit(envelope, body, length, challenge, candidate, socket);
+            socket.send(buffers.seal(envelope, body, length, challenge), candidate);
         }
         else if (session != null)
         {
@@ -235,13 +382,13 @@ public final class PlayerDatagrams implements PathEnd
         }
         else if (address != null)
         {
-            loop.transmit(envelope, body, length, 0, address, socket);
+            socket.send(buffers.seal(envelope, body, length, 0), address);
         }
     }
 
     @Override
     public boolean receive(final DirectBuffer buffer, final int offset, final int length)
     {
-        return connection.receive(buffer, offset, length);
+        return receiver.receive(buffer, offset, length);
     }
 }

@@ -140,9 +140,9 @@ final class ConnectionWriter
     /** Closes a connection with a text in place of the standard sentence. */
     void close(final Connection connection, final RefusalCode code, final DirectBuffer text)
     {
-        if (connection.datagrams != null && code != RefusalCode.CONSUMER_TOO_SLOW)
+        if (connection.datagrams != null)
         {
-            connection.datagrams.secure();
+            connection.datagrams.beforeClosing(code != RefusalCode.CONSUMER_TOO_SLOW);
         }
         if (connection.isClosing || connection.isClosed)
         {

@@ -10,7 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /** Offers datagrams to a connection when it first has a seat, and joins them to the connection's writer and filter. */
-record DatagramOffers(DatagramLoop loop, ConnectionWriter writer, FrameFilter filter)
+record DatagramOffers(DatagramLoop loop, ConnectionWriter writer, FrameFilter filter, LoopLoans loans)
 {
     /** Sees each message of the agent after it was sent. */
     void onSent(final Connection connection, final DirectBuffer buffer, final int offset)
@@ -59,8 +59,18 @@ record DatagramOffers(DatagramLoop loop, ConnectionWriter writer, FrameFilter fi
         @Override
         public boolean receive(final DirectBuffer buffer, final int offset, final int length)
         {
-            filter.onDatagramMessage(connection, buffer, offset, length);
-            return !connection.isClosing && !connection.isClosed;
+            final boolean isOpen = !connection.isClosing && !connection.isClosed;
+            if (isOpen)
+            {
+                filter.onDatagramMessage(connection, buffer, offset, length);
+            }
+            return isOpen;
+        }
+
+        @Override
+        public void takeBack()
+        {
+            loans.takeBack(connection);
         }
     }
 }

@@ -49,7 +49,18 @@ final class FrameAdmission
         chargeBytes(connection, bytes, nowNs);
     }
 
-    void chargeBytes(final Connection connection, final int bytes, final long nowNs)
+    /** Charges a datagram, or returns false above a limit. It does not show that the connection itself still works. */
+    boolean admitDatagram(final Connection connection, final int bytes, final long nowNs)
+    {
+        final boolean isDue = isReadDue(connection, nowNs);
+        if (isDue)
+        {
+            chargeBytes(connection, bytes, nowNs);
+        }
+        return isDue;
+    }
+
+    private void chargeBytes(final Connection connection, final int bytes, final long nowNs)
     {
         connection.bytesFullNs =
             limits.receivedBytes.take(connection.bytesFullNs, nowNs, Math.max(bytes, READ_BYTES_MIN));

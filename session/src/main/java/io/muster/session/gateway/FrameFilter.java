@@ -105,15 +105,11 @@ final class FrameFilter
         }
     }
 
-    /** Charges a datagram. Unlike a read, it does not show that the connection itself still works. */
+    /** Charges a datagram. Returns false if it must be dropped. */
     boolean admitDatagram(final Connection connection, final int bytes)
     {
-        if (connection.isClosing || !isReadDue(connection))
-        {
-            return false;
-        }
-        admission.chargeBytes(connection, bytes, clock.nanoTime());
-        return true;
+        return !connection.isClosing && !connection.isClosed &&
+            admission.admitDatagram(connection, bytes, clock.nanoTime());
     }
 
     /** Receives a new message from a datagram, which is shorter than any limit of frames. */

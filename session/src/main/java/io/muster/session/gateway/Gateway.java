@@ -115,7 +115,7 @@ public final class Gateway implements AutoCloseable
         final ConnectionLimits limits = new ConnectionLimits(settings.limits, gatewayCounters.bufferedBytes);
         final IdleConnections idle = new IdleConnections(limits);
         final Supplier<SocketAccess<LentConnection>> workerSockets = () -> new WorkerSockets(
-            settings, limits, new FrameCapture(capture.createRing()), gatewayCounters, overload.workers);
+            nanoClock, settings, limits, new FrameCapture(capture.createRing()), gatewayCounters, overload.workers);
         final SocketLoans<LentConnection> loans =
             new SocketLoans<>(settings.lendingInputsPerSecond(), settings.lentUnreadNsMax(), workerSockets, counters);
         final OutboundRing[] rings = new OutboundRing[settings.eventLoops];

@@ -85,10 +85,10 @@ final class GatewayEventLoop implements OutboundListener
         final LoopLateness newLateness,
         final Runnable newWakeAgent)
     {
-        loans = new LoopLoans(allLoans, eventLoop, clock, errors);
+        loans = new LoopLoans(allLoans, eventLoop, clock, errors, this::flush);
         wakeAgent = newWakeAgent;
         lateness = newLateness;
-        offers = new DatagramOffers(port.addLoop(eventLoop, clock, this::flush), writer, filter);
+        offers = new DatagramOffers(port.addLoop(eventLoop, clock, this::flush), writer, filter, loans);
     }
 
     /** Returns the executor that runs this loop. */
@@ -177,13 +177,17 @@ final class GatewayEventLoop implements OutboundListener
     void onRead(final Connection connection, final int bytes)
     {
         clock.update();
+        loans.hold(connection);
         filter.onRead(connection, bytes);
+        loans.release(connection);
     }
 
     /** Receives a frame of any kind, before anything is done with it. */
     void onFrame(final Connection connection)
     {
+        loans.hold(connection);
         filter.onFrame(connection);
+        loans.release(connection);
     }
 
     /** Receives a complete message. Ignored during the handshakes and after Closing. */

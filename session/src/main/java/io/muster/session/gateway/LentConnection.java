@@ -1,5 +1,6 @@
 package io.muster.session.gateway;
 
+import io.muster.session.datagram.LentDatagrams;
 import io.muster.session.loan.Loan;
 import io.muster.session.tls.TlsHandler;
 import io.netty.buffer.ByteBuf;
@@ -15,11 +16,14 @@ import java.util.function.Consumer;
 
 /**
  * A connection during one loan, with the bytes that its worker leaves to the event loop. The lock of the {@link Loan}
- * passes this object between the two threads.
+ * passes this object between the two threads. Of a player with datagrams only those are lent, and the event loop keeps
+ * the socket.
  */
 final class LentConnection
 {
     final Connection connection;
+    /** Null if the socket is lent. */
+    final LentDatagrams datagrams;
     /** Null without TLS. */
     final SSLEngine tls;
     /** Lets the event loop take the connection back. Any thread may call it. */
@@ -37,9 +41,11 @@ final class LentConnection
     private final SocketChannel socket;
     private final Socket nativeSocket;
 
-    LentConnection(final Connection connection, final Consumer<LentConnection> onGivenBack)
+    private LentConnection(
+        final Connection connection, final LentDatagrams datagrams, final Consumer<LentConnection> onGivenBack)
     {
         this.connection = connection;
+        this.datagrams = datagrams;
         this.onGivenBack = onGivenBack;
         socket = connection.socket();
         nativeSocket = ((PlayerChannel)connection.channel).nativeSocketOrNull();
@@ -51,6 +57,47 @@ final class LentConnection
     int descriptor()
     {
         return nativeSocket == null ? -1 : nativeSocket.intValue();
+    }
+
+    /** Returns null unless a worker can continue with the socket or the datagrams of a connection. */
+    static LentConnection of(final Connection connection, final Consumer<LentConnection> onGivenBack)
+    {
+        if (connection.isPaused || connection.isClosing || connection.isClosed)
+        {
+            return null;
+        }
+        if (connection.datagrams == null || !connection.datagrams.isAccepted())
+        {
+            return isAtRest(connection) ? new LentConnection(connection, null, onGivenBack) : null;
+        }
+        final LentDatagrams datagrams = connection.datagrams.lendableOrNull();
+        return datagrams == null ? null : new LentConnection(connection, datagrams, onGivenBack);
+    }
+
+    /** True if the pipeline has no bytes of a connection in either direction. */
+    private static boolean isAtRest(final Connection connection)
+    {
+        final ChannelPipeline pipeline = connection.channel.pipeline();
+        final TlsHandler tls = pipeline.get(TlsHandler.class);
+        return !connection.hasOutgoing() && connection.isDrained() && (tls == null || tls.isBetweenRecords()) &&
+            (connection.framing == Framing.TCP ?
+            pipeline.get(TcpMessageHandler.class).isBetweenMessages() :
+            pipeline.get(WebSocketDecoder.class).isBetweenMessages());
+    }
+
+    /** Keeps the event loop from what it has offered. Called by that loop. */
+    void begin(final Loan<LentConnection> offered)
+    {
+        loan = offered;
+        ((PlayerChannel)connection.channel).loan = offered;
+        if (datagrams == null)
+        {
+            connection.channel.config().setAutoRead(false);
+        }
+        else
+        {
+            connection.datagrams.onLent(offered);
+        }
     }
 
     /** Reads to the beginning of a direct buffer. Returns the number of bytes, or -1 at the end of the stream. */
@@ -67,24 +114,14 @@ final class LentConnection
             nativeSocket.sendAddress(from.addressOffset(), 0, length);
     }
 
-    /** True if the pipeline has no bytes of a connection in either direction, so that a worker can continue. */
-    static boolean isAtRest(final Connection connection)
-    {
-        if (connection.isPaused || connection.isClosing || connection.isClosed || connection.hasOutgoing() ||
-            !connection.isDrained() || connection.datagrams != null && connection.datagrams.isAccepted())
-        {
-            return false;
-        }
-        final ChannelPipeline pipeline = connection.channel.pipeline();
-        final TlsHandler tls = pipeline.get(TlsHandler.class);
-        return (tls == null || tls.isBetweenRecords()) && (connection.framing == Framing.TCP ?
-            pipeline.get(TcpMessageHandler.class).isBetweenMessages() :
-            pipeline.get(WebSocketDecoder.class).isBetweenMessages());
-    }
-
     /** Passes the rest to the pipeline, behind the handler that charges reads. Called by the event loop. */
     void resume()
     {
+        if (datagrams != null)
+        {
+            connection.datagrams.onTakenBack();
+            return;
+        }
         if (!connection.channel.isActive())
         {
             return;

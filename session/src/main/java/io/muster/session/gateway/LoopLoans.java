@@ -19,18 +19,21 @@ final class LoopLoans
     private final EventExecutor eventLoop;
     private final BatchClock clock;
     private final GatewayErrorHandler errors;
+    private final Runnable flush;
     private int count;
 
     LoopLoans(
         final SocketLoans<LentConnection> loans,
         final EventExecutor eventLoop,
         final BatchClock clock,
-        final GatewayErrorHandler errors)
+        final GatewayErrorHandler errors,
+        final Runnable flush)
     {
         this.loans = loans;
         this.eventLoop = eventLoop;
         this.clock = clock;
         this.errors = errors;
+        this.flush = flush;
     }
 
     /** Returns the number of lent connections. */
@@ -53,14 +56,13 @@ final class LoopLoans
         {
             final Connection connection = asked.remove();
             final LoanTerms terms = askedTerms.remove();
-            if (connection.lent == null && connection.mark != 0 && LentConnection.isAtRest(connection))
+            final LentConnection lent =
+                connection.lent == null && connection.mark != 0 ? LentConnection.of(connection, givenBack) : null;
+            if (lent != null)
             {
-                connection.channel.config().setAutoRead(false);
                 count++;
-                connection.lent = new LentConnection(connection, givenBack);
-                connection.lent.loan =
-                    loans.offer(connection.lent, terms, connection.inputSeq, connection.mark, clock.nanoTime());
-                ((PlayerChannel)connection.channel).loan = connection.lent.loan;
+                connection.lent = lent;
+                lent.begin(loans.offer(lent, terms, connection.inputSeq, connection.mark, clock.nanoTime()));
             }
         }
     }
@@ -74,18 +76,37 @@ final class LoopLoans
             connection.lent = null;
             count--;
             lent.loan.takeBack();
+            clock.update(); // The capture must not show a frame before those of the worker.
             lent.resume();
         }
     }
 
-    /** Returns false while a worker keeps a connection alive, and otherwise ends its loan. */
+    /** Ends a loan that is over. Returns false while a worker keeps the connection alive. */
     boolean takeBackIfOver(final Connection connection)
     {
         if (connection.lent != null && connection.lent.loan.isOver(clock.nanoTime()))
         {
             takeBack(connection);
         }
-        return connection.lent == null;
+        return connection.lent == null || connection.lent.datagrams != null;
+    }
+
+    /** Keeps a worker from the rate limits of a connection, which the loop still reads while its datagrams are lent. */
+    void hold(final Connection connection)
+    {
+        if (connection.lent != null)
+        {
+            connection.lent.loan.hold();
+        }
+    }
+
+    /** Ends a {@link #hold}. */
+    void release(final Connection connection)
+    {
+        if (connection.lent != null)
+        {
+            connection.lent.loan.release();
+        }
     }
 
     /** Called by a worker. */
@@ -97,8 +118,8 @@ final class LoopLoans
             {
                 if (lent.connection.lent == lent)
                 {
-                    clock.update();
                     takeBack(lent.connection);
+                    flush.run();
                 }
             }));
         }

@@ -5,6 +5,8 @@ import io.muster.codecs.PlayerHeartbeatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.node.time.RunClock;
+import io.muster.session.datagram.DatagramBuffers;
+import io.muster.session.datagram.DatagramReceiver;
 import io.muster.session.frame.FrameCapture;
 import io.muster.session.frame.PlayFrames;
 import io.muster.session.limit.ConnectionLimits;
@@ -14,6 +16,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import javax.net.ssl.SSLEngineResult;
@@ -45,6 +48,9 @@ final class WorkerSockets implements SocketAccess<LentConnection>
     /** The same memory, with the end of the appended frames. */
     private final ByteBuf framed = Unpooled.wrappedBuffer(outgoing.byteBuffer()).clear();
     private final Heartbeats heartbeats = new Heartbeats();
+    private final DatagramBuffers datagramBuffers = new DatagramBuffers();
+    private final PlayReceiver play = new PlayReceiver();
+    private final NanoClock clock;
     private final FrameAdmission admission;
     private final FrameCapture capture;
     private final GatewayCounters counters;
@@ -54,17 +60,21 @@ final class WorkerSockets implements SocketAccess<LentConnection>
     private long readNs;
     private boolean isInBatch;
     private long batchStartNs;
+    /** The time of the batch for the timers of datagrams. The last read may be a whole tick ago. */
+    private long batchNs;
     private int framesReceived;
     private int framesSent;
     private int bytesSent;
 
     WorkerSockets(
+        final NanoClock clock,
         final GatewaySettings settings,
         final ConnectionLimits limits,
         final FrameCapture capture,
         final GatewayCounters counters,
         final WorkerLoad load)
     {
+        this.clock = clock;
         this.load = load;
         load.addWorker();
         admission = new FrameAdmission(settings, limits);
@@ -93,6 +103,11 @@ final class WorkerSockets implements SocketAccess<LentConnection>
         final Connection connection = lent.connection;
         readNs = nowNs;
         beginBatch();
+        if (lent.datagrams != null)
+        {
+            return lent.datagrams.read(datagramBuffers, play.of(connection, instanceId, frames), batchNs) &&
+                admission.isReadDue(connection, nowNs);
+        }
         // The event loop pauses a connection above its limits, and keeps a silent one alive.
         if (!admission.isReadDue(connection, nowNs) ||
             Math.max(nowNs - connection.receivedNs, nowNs - connection.sentNs) > silenceNsMax)
@@ -217,24 +232,36 @@ final class WorkerSockets implements SocketAccess<LentConnection>
     public boolean append(final LentConnection lent, final DirectBuffer frame, final int length)
     {
         beginBatch();
+        if (!(lent.datagrams == null ? frame(lent, frame, length) : lent.datagrams.append(frame, length, batchNs)))
+        {
+            return false;
+        }
+        capture.onSent(lent.connection.id, lent.connection.userId(), frame, 0, length);
+        framesSent++;
+        bytesSent += length;
+        return true;
+    }
+
+    private boolean frame(final LentConnection lent, final DirectBuffer frame, final int length)
+    {
         if (framed.writableBytes() < Framing.HEAD_BYTES + length && !write(lent))
         {
             return false;
         }
-        final Connection connection = lent.connection;
-        connection.framing.putHeader(framed, length);
+        lent.connection.framing.putHeader(framed, length);
         outgoing.putBytes(framed.writerIndex(), frame, 0, length);
         framed.writerIndex(framed.writerIndex() + length);
-        connection.sentNs = readNs;
-        capture.onSent(connection.id, connection.userId(), frame, 0, length);
-        framesSent++;
-        bytesSent += length;
+        lent.connection.sentNs = readNs;
         return true;
     }
 
     @Override
     public boolean write(final LentConnection lent)
     {
+        if (lent.datagrams != null)
+        {
+            return lent.datagrams.poll(datagramBuffers, batchNs);
+        }
         final UnsafeBuffer bytes = lent.tls == null ? outgoing : record;
         final int length = lent.tls == null ? framed.writerIndex() : encrypt(lent);
         framed.clear();
@@ -286,6 +313,7 @@ final class WorkerSockets implements SocketAccess<LentConnection>
         {
             isInBatch = true;
             batchStartNs = RunClock.INSTANCE.nanoTime();
+            batchNs = clock.nanoTime();
             capture.beginBatch();
         }
     }
@@ -312,5 +340,35 @@ final class WorkerSockets implements SocketAccess<LentConnection>
     public void onGivenBack(final LentConnection lent)
     {
         lent.onGivenBack.accept(lent);
+    }
+
+    /** Accepts the play in the datagrams of one player. The event loop replies to heartbeats, on its socket. */
+    private final class PlayReceiver implements DatagramReceiver
+    {
+        private Connection connection;
+        private long instanceId;
+        private MessageHandler frames;
+
+        PlayReceiver of(final Connection newConnection, final long newInstanceId, final MessageHandler newFrames)
+        {
+            connection = newConnection;
+            instanceId = newInstanceId;
+            frames = newFrames;
+            return this;
+        }
+
+        @Override
+        public boolean admit(final int bytes)
+        {
+            return admission.admitDatagram(connection, bytes, readNs);
+        }
+
+        @Override
+        public boolean receive(final DirectBuffer buffer, final int offset, final int length)
+        {
+            buffer.getBytes(offset, admission.frameBytes, FRAME_OFFSET, length);
+            return PlayFrames.isFor(instanceId, admission.frame, FRAME_OFFSET, length) &&
+                accept(connection, instanceId, frames, length);
+        }
     }
 }

@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
  * One loan of a connection, from its offer to its end. The event loop and one worker share it.
  * <p>
  * The worker locks the connection only while it reads or writes, and never while a game runs. So the event loop can
- * take the connection back at any time, also from a stuck game, and waits for at most a few system calls.
+ * take the connection back at any time, also from a stuck game, and waits for at most a few system calls. It can also
+ * hold the connection for a moment, without ending the loan.
  *
  * @param <C> a connection.
  */
@@ -24,7 +25,8 @@ public final class Loan<C> implements LentSocket
 
     private static final int IDLE = 0;
     private static final int LOCKED = 1;
-    private static final int ENDED = 2;
+    private static final int HELD = 2;
+    private static final int ENDED = 3;
     private static final VarHandle STATE =
         ConstantBootstraps.fieldVarHandle(MethodHandles.lookup(), "state", VarHandle.class, Loan.class, int.class);
 
@@ -72,10 +74,23 @@ public final class Loan<C> implements LentSocket
     /** Keeps the worker from any further read or write. */
     public void revoke()
     {
-        while ((int)STATE.compareAndExchange(this, IDLE, ENDED) == LOCKED)
+        hold();
+        state = ENDED;
+    }
+
+    /** Lets the event loop use the connection until {@link #release}. The worker waits meanwhile. */
+    public void hold()
+    {
+        while ((int)STATE.compareAndExchange(this, IDLE, HELD) == LOCKED)
         {
             Thread.yield();
         }
+    }
+
+    /** Ends a {@link #hold}. A loan that has ended stays so. */
+    public void release()
+    {
+        STATE.compareAndSet(this, HELD, IDLE);
     }
 
     @Override
@@ -149,7 +164,12 @@ public final class Loan<C> implements LentSocket
     private boolean lock()
     {
         lender.flush();
-        return STATE.compareAndSet(this, IDLE, LOCKED);
+        int found;
+        while ((found = (int)STATE.compareAndExchange(this, IDLE, LOCKED)) == HELD)
+        {
+            Thread.yield();
+        }
+        return found == IDLE;
     }
 
     private void unlock(final boolean isKept)
