@@ -52,8 +52,8 @@ final class TestLink
     {
         for (int i = 0; i < ms; i++)
         {
-            node.path.poll(nowMs * MS);
-            player.path.poll(nowMs * MS);
+            node.poll();
+            player.poll();
             arrivals.getOrDefault(++nowMs, List.of()).forEach(Runnable::run);
             arrivals.remove(nowMs);
         }
@@ -110,6 +110,18 @@ final class TestLink
         private void send(final int length)
         {
             path.send(message, 0, length, nowMs * MS);
+        }
+
+        /** A session node relies on both predictions while a worker has the path. */
+        private void poll()
+        {
+            final boolean isSteady = path.isSteady(nowMs * MS);
+            final boolean isDue = path.nextPollNs(nowMs * MS) <= nowMs * MS;
+            final long writtenBefore = written;
+            final long datagramsBefore = datagrams;
+            path.poll(nowMs * MS);
+            assertTrue(!isSteady || written == writtenBefore && path.isUp(), "a steady path has used the connection");
+            assertTrue(!isSteady || isDue || datagrams == datagramsBefore, "a datagram before its time");
         }
 
         private End peer()

@@ -18,9 +18,10 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,7 +46,8 @@ class LentSocketsIT
     private static final long INPUT_NS = TimeUnit.MILLISECONDS.toNanos(25);
     private static final int UNANSWERED_MAX = 16;
     /** The game blocks for longer than the three intervals after which either end gives up a silent connection. */
-    private static final String SETTINGS = " --set session.heartbeat=2s --set game.stepMax=1m";
+    private static final String SETTINGS =
+        " --set session.heartbeat=2s --set game.stepMax=1m --set session.datagrams=true";
     private static final String GAME = """
         package games;
 
@@ -87,8 +89,10 @@ class LentSocketsIT
     private Client client;
     private boolean isPlaying = true;
 
-    @Test
-    void shouldPlayAnswerAndCaptureInOrderWhileSocketsAreLent(@TempDir final Path folder) throws IOException
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void shouldPlayAnswerAndCaptureInOrderWhileSocketsAreLent(final boolean hasDatagrams, @TempDir final Path folder)
+        throws IOException
     {
         StudioProject.in(folder).write("src/main/java/games/Echo.java", GAME)
             .write("src/main/resources/META-INF/services/io.muster.game.GameType", "games.Echo\n");
@@ -98,11 +102,11 @@ class LentSocketsIT
             server.start("--first-port " + ports.port(0) + SETTINGS + " counter").awaitReady();
             final ClientSettings settings = new ClientSettings();
             settings.sessionNodes = List.of(SessionNode.of("127.0.0.1:" + ports.port(33)));
-            settings.datagrams = false;
+            settings.datagrams = hasDatagrams;
             try (Client opened = new Client(settings))
             {
                 client = opened;
-                play();
+                play(hasDatagrams ? PLAYERS : 0);
             }
             server.down();
         }
@@ -111,10 +115,11 @@ class LentSocketsIT
         operator.run("replay instance data/game-1 --instance " + players.getFirst().instanceId);
     }
 
-    private void play()
+    private void play(final int udpPlayers)
     {
         IntStream.range(0, PLAYERS).forEach((i) -> players.add(new BusyPlayer("player-" + i)));
         await(() -> players.stream().allMatch((it) -> it.echoes > 0));
+        await(() -> count("udp_players") == udpPlayers);
         awaitLentInputs();
 
         players.forEach((it) -> it.player.describe());
@@ -123,6 +128,7 @@ class LentSocketsIT
 
         final long blocking = players.getFirst().blockTheWorker();
         await(() -> players.getFirst().echoes >= blocking);
+        await(() -> count("udp_players") == udpPlayers);
         awaitLentInputs();
 
         isPlaying = false;

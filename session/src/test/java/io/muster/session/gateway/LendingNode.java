@@ -2,6 +2,7 @@ package io.muster.session.gateway;
 
 import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.ClosingDecoder;
+import io.muster.codecs.DatagramsOfferedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusedDecoder;
@@ -18,6 +19,7 @@ import io.muster.session.gateway.WireClient.Frame;
 import io.muster.session.loan.LoanTerms;
 import io.muster.session.loan.SocketLoans;
 import io.muster.session.tls.TestCertificate;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -89,7 +91,7 @@ final class LendingNode implements AutoCloseable
     @Override
     public void close()
     {
-        seats.forEach((seat) -> seat.client.close());
+        seats.forEach((seat) -> CloseHelper.closeAll(seat.client, seat.datagrams));
         node.close();
     }
 
@@ -102,6 +104,8 @@ final class LendingNode implements AutoCloseable
         final long userId;
         final long connectionId;
         LentSocket socket;
+        /** Null unless the node has offered datagrams. */
+        DatagramClient datagrams;
         int loansEnded;
         long inputsSent;
         long inputsReceived;
@@ -246,6 +250,10 @@ final class LendingNode implements AutoCloseable
         {
             Stream.generate(() -> isReading ? client.receive() : null).takeWhile(Objects::nonNull)
                 .forEach(this::onFrame);
+            if (datagrams != null)
+            {
+                datagrams.poll();
+            }
         }
 
         private void onFrame(final Frame frame)
@@ -253,11 +261,24 @@ final class LendingNode implements AutoCloseable
             if (frame.type() != WireClient.BINARY)
             {
                 events.add("frame " + frame.type() + " " + HexFormat.of().formatHex(frame.bytes()));
-                return;
             }
-            final ReceivedMessage message = new ReceivedMessage(frame.bytes());
+            else if (datagrams == null)
+            {
+                onMessage(frame.bytes());
+            }
+            else
+            {
+                datagrams.onRead(frame.bytes());
+            }
+        }
+
+        private void onMessage(final byte[] bytes)
+        {
+            final ReceivedMessage message = new ReceivedMessage(bytes);
             switch (message.templateId())
             {
+                case DatagramsOfferedDecoder.TEMPLATE_ID ->
+                    datagrams = new DatagramClient(bytes, client, node::nowNs, this::onMessage);
                 case OutputDecoder.TEMPLATE_ID -> onOutput(message.output());
                 case RefusedDecoder.TEMPLATE_ID -> events.add("refused " + message.refused().code());
                 case ClosingDecoder.TEMPLATE_ID -> events.add("closing " + message.closing().code());

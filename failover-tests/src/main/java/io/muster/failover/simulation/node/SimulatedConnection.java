@@ -70,7 +70,7 @@ public final class SimulatedConnection
         {
             final MutableDirectBuffer buffer = new UnsafeBuffer(new byte[InboundRing.FRAME_OFFSET + frame.capacity()]);
             buffer.putBytes(InboundRing.FRAME_OFFSET, frame, 0, frame.capacity());
-            port.send(id, buffer, frame.capacity());
+            arrive(buffer, frame.capacity());
         });
         playerEnd.peer = nodeEnd;
         nodeEnd.peer = playerEnd;
@@ -88,12 +88,14 @@ public final class SimulatedConnection
             playerEnd.send(buffer, InboundRing.FRAME_OFFSET, length);
             return true;
         }
-        if (isOpen && lent != null)
-        {
+        return isOpen && (lent != null || !isEnding) && arrive(buffer, length);
+    }
+
+    /** Leaves a frame to the worker that has the connection, or else passes it to the agent. */
+    private boolean arrive(final MutableDirectBuffer buffer, final int length)
+    {
+        return lent == null ? forward(buffer, length) :
             lent.unread.add(new UnsafeBuffer(SimulatedNode.copyOf(buffer, 0, InboundRing.FRAME_OFFSET + length)));
-            return true;
-        }
-        return isOpen && !isEnding && forward(buffer, length);
     }
 
     /** Passes a frame to the agent. @return false if the node's ring is full. */
@@ -104,10 +106,10 @@ public final class SimulatedConnection
         return isAccepted;
     }
 
-    /** True if the gateway may lend the socket: the connection is open there, and has no datagrams. */
+    /** True if the gateway may lend the socket: the connection is open there. */
     boolean isAtRest()
     {
-        return !isClosed && !isEnding && nodeEnd == null;
+        return !isClosed && !isEnding;
     }
 
     /** Sends all later inputs on a second connection too. */
