@@ -12,6 +12,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.socket.DatagramPacket;
 import io.netty.channel.socket.nio.NioDatagramChannel;
+import io.netty.util.ReferenceCountUtil;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -30,11 +31,12 @@ final class DatagramSocket extends ChannelInboundHandlerAdapter
     /** The kernel grants at most net.core.rmem_max and net.core.wmem_max. */
     private static final int SOCKET_BYTES = 4 << 20;
 
-    private final FixedRecvByteBufAllocator reads = new FixedRecvByteBufAllocator(READ_BYTES);
     private final DatagramPort port;
     private final DatagramCounters counters;
     private final DatagramChannel socket;
     private final Channel channel;
+    /** Receives all datagrams of a read but the first; null before that. */
+    private ByteBuf buffer;
 
     /** Begins to read a bound socket, which closes with the event loop. */
     DatagramSocket(final DatagramPort port, final DatagramChannel socket, final EventLoop eventLoop)
@@ -51,7 +53,8 @@ final class DatagramSocket extends ChannelInboundHandlerAdapter
         channel.config().setOption(ChannelOption.SO_RCVBUF, SOCKET_BYTES);
         channel.config().setOption(ChannelOption.SO_SNDBUF, SOCKET_BYTES);
         channel.config().setAllocator(PooledByteBufAllocator.DEFAULT)
-            .setRecvByteBufAllocator(reads.maxMessagesPerRead(READS_MAX));
+            .setRecvByteBufAllocator(
+                new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(port.lag.isEnabled() ? READS_MAX : 1));
         eventLoop.register(channel);
     }
 
@@ -106,12 +109,49 @@ final class DatagramSocket extends ChannelInboundHandlerAdapter
     }
 
     @Override
-    public void channelReadComplete(final ChannelHandlerContext context)
+    public void channelReadComplete(final ChannelHandlerContext context) throws IOException
     {
-        context.fireChannelReadComplete();
-        reads.maxMessagesPerRead(
-            READS_MAX + READS_PER_PLAYER * (int)(counters.udpPlayers.get() + counters.webTransportPlayers.get()));
-        port.onReadComplete();
+        try
+        {
+            if (!port.lag.isEnabled())
+            {
+                readRest(context);
+            }
+        }
+        finally
+        {
+            context.fireChannelReadComplete();
+            port.onReadComplete();
+        }
+    }
+
+    /** Netty would read each datagram into a buffer of its own before it passes on any. One buffer stays cached. */
+    private void readRest(final ChannelHandlerContext context) throws IOException
+    {
+        final InetSocketAddress local = (InetSocketAddress)channel.localAddress();
+        final long players = counters.udpPlayers.get() + counters.webTransportPlayers.get();
+        for (long left = READS_MAX + READS_PER_PLAYER * players; left > 0; left--)
+        {
+            if (buffer == null || buffer.refCnt() > 1)
+            {
+                final ByteBuf kept = buffer; // Another event loop may still have its datagram.
+                buffer = context.alloc().directBuffer(READ_BYTES, READ_BYTES);
+                ReferenceCountUtil.release(kept);
+            }
+            final ByteBuffer bytes = buffer.internalNioBuffer(0, READ_BYTES);
+            if (!(socket.receive(bytes) instanceof InetSocketAddress sender))
+            {
+                return;
+            }
+            buffer.setIndex(0, READ_BYTES - bytes.remaining());
+            channelRead(context, new DatagramPacket(buffer.retain(), local, sender));
+        }
+    }
+
+    @Override
+    public void handlerRemoved(final ChannelHandlerContext context)
+    {
+        ReferenceCountUtil.release(buffer);
     }
 
     @Override
