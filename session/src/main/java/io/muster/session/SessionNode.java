@@ -149,6 +149,7 @@ public final class SessionNode implements Node
             pace, counters, capture, onFailure, (bug) -> warn("closed one connection because of a bug: " + bug)));
         alerts.watch(AlertKind.PROXY_UNLISTED, gateway::unlistedProxy);
         gateway.rings().inbound().onWritten(threads::wake);
+        pace.wakeWorkersBy(threads::wakeWorkers);
         gateway.start(siteOrNull, SessionNode::warn);
         return gateway;
     }

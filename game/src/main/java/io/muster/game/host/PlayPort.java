@@ -49,6 +49,7 @@ public interface PlayPort extends AutoCloseable
     static PlayPort of(final PlayPeers peers, final TickPace pace)
     {
         final BooleanSupplier isInboxEmpty = peers::isInboxEmpty;
+        pace.setInbox(isInboxEmpty);
         return new PlayPort()
         {
             @Override

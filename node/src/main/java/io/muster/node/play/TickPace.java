@@ -30,6 +30,8 @@ public final class TickPace
     private volatile Reader[] readers = {};
     private volatile LongSupplier[] workers = {};
     private volatile BooleanSupplier isInboundEmpty = () -> true;
+    private volatile BooleanSupplier isGameInboxEmpty = () -> false;
+    private volatile Runnable wakeWorkers = () -> {};
     private volatile BooleanSupplier isSessionBehind = () -> false;
     /** The workers have all inputs that arrived before this time. */
     private volatile long routedNs;
@@ -54,6 +56,18 @@ public final class TickPace
         isInboundEmpty = isEmpty;
     }
 
+    /** @param isEmpty true if no packet of this process waits for the game agent. Any thread may call it. */
+    public void setInbox(final BooleanSupplier isEmpty)
+    {
+        isGameInboxEmpty = isEmpty;
+    }
+
+    /** @param wake wakes the workers whose ticks may run, and no agent. */
+    public void wakeWorkersBy(final Runnable wake)
+    {
+        wakeWorkers = wake;
+    }
+
     /** @param isBehind true while the outputs of earlier ticks pile up before the session node. */
     public void setSessionBehind(final BooleanSupplier isBehind)
     {
@@ -76,7 +90,8 @@ public final class TickPace
     }
 
     /**
-     * Lets the ticks run whose inputs have reached the workers. Called by the game agent after it has routed packets.
+     * Lets the ticks run whose inputs have reached the workers. Called by the game agent after it has routed packets,
+     * and by an event loop that may have left it none.
      *
      * @param isInboxEmpty true if no packet of this process waits for the game agent.
      * @return 1 if a worker must be woken.
@@ -153,6 +168,20 @@ public final class TickPace
             final boolean isAwaited = isGathering && firstTickNs(readNs, timeNs + 1) - timeNs <= 0;
             readNs = timeNs;
             return isAwaited;
+        }
+
+        /**
+         * Lets the awaited ticks run if the agents have nothing to route, as when all inputs were lent datagrams.
+         * Returns false if the loop must wake the agents instead.
+         */
+        public boolean releaseTicks()
+        {
+            final boolean isReleased = poll(readNs, isGameInboxEmpty) > 0;
+            if (isReleased)
+            {
+                wakeWorkers.run();
+            }
+            return isReleased;
         }
 
         /** Records if the loop leaves inputs in their sockets, or reads each at once. */

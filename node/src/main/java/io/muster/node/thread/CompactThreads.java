@@ -39,6 +39,7 @@ final class CompactThreads implements NodeThreads
     private final ErrorHandler onFailure;
     private final ThreadWatch watch = new ThreadWatch();
     private final WakeGroup threads = new WakeGroup();
+    private final WakeableIdleStrategy dutyIdleStrategy;
     private final WakeGroup driverOnly = new WakeGroup();
     private final WakeGroup clientThreads = new WakeGroup();
     private final DriverSockets sockets;
@@ -61,6 +62,7 @@ final class CompactThreads implements NodeThreads
         // The duty cycle wakes the others itself, since most datagrams do not concern them.
         final WakeableIdleStrategy idleStrategy =
             new WakeableIdleStrategy(new WakeGroup(), sockets, sockets.sleepLimit, ANY_WORK);
+        dutyIdleStrategy = idleStrategy;
         threads.add(idleStrategy);
         driverOnly.add(idleStrategy);
         // With more than five sockets the driver would ask a selector of its own in each duty cycle.
@@ -208,6 +210,12 @@ final class CompactThreads implements NodeThreads
     public void wake()
     {
         threads.wakeOthers(null);
+    }
+
+    @Override
+    public void wakeWorkers()
+    {
+        threads.wakeOthers(dutyIdleStrategy);
     }
 
     @Override

@@ -120,6 +120,9 @@ public interface NodeThreads extends AutoCloseable
     /** Wakes sleeping threads. Called by threads without such an idle strategy, after they have written a message. */
     void wake();
 
+    /** Wakes only the sleeping threads that can tell that they have work, such as a worker whose tick may run. */
+    void wakeWorkers();
+
     /** Returns an idle strategy for loops in which any thread waits for a reply of another one or of the driver. */
     IdleStrategy replyIdleStrategy();
 

@@ -136,6 +136,12 @@ final class SpreadThreads implements NodeThreads
     }
 
     @Override
+    public void wakeWorkers()
+    {
+        // Polling threads find their work themselves.
+    }
+
+    @Override
     public IdleStrategy replyIdleStrategy()
     {
         return AeronLauncher.idleStrategy(settings);

@@ -102,7 +102,7 @@ final class GatheringIoHandler implements IoHandler
         }
         reads += served + Math.max(0, datagrams - 1);
         datagrams = 0;
-        inbound.wakeAgent(pace.onRead(readNs));
+        inbound.wakeAgent(pace.onRead(readNs) && !pace.releaseTicks());
         return served;
     }
 

@@ -12,7 +12,11 @@ import io.netty.channel.IoRegistration;
 import io.netty.channel.ManualIoEventLoop;
 import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -57,6 +61,24 @@ class GatheringIoHandlerTest
         clock.advance(1);
         assertEquals(1, loop.runNow());
         assertEquals(1, wakeUps.get());
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "true, worker", "false, agent" })
+    void shouldWakeOnlyTheWorkerIfTheAgentsHaveNothingToRoute(final boolean isInboxEmpty, final String expected)
+    {
+        final List<String> woken = new ArrayList<>();
+        inbound.onWritten(() -> woken.add("agent"));
+        pace.wakeWorkersBy(() -> woken.add("worker"));
+        pace.setInbox(() -> isInboxEmpty);
+        pace.addWorker(() -> GATHER_NS / 2);
+        serveUntilThePause();
+
+        clock.advance(GATHER_NS / 2);
+        loop.runNow();
+
+        assertEquals(List.of(expected), woken);
+        assertEquals(isInboxEmpty, pace.isRouted(GATHER_NS / 2));
     }
 
     @Test
