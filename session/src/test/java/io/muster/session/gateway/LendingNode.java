@@ -104,7 +104,7 @@ final class LendingNode implements AutoCloseable
         final long userId;
         final long connectionId;
         LentSocket socket;
-        /** Null unless the node has offered datagrams. */
+        /** Null unless the player has accepted datagrams. */
         DatagramClient datagrams;
         int loansEnded;
         long inputsSent;
@@ -117,6 +117,7 @@ final class LendingNode implements AutoCloseable
         private final SeatInputDecoder input = new SeatInputDecoder();
         private final MessageHandler packets = (type, buffer, offset, length) -> onPacket(buffer, offset);
         private final Delivery delivery = new Delivery();
+        private byte[] offer;
 
         private LentSeat(final long userId)
         {
@@ -129,6 +130,15 @@ final class LendingNode implements AutoCloseable
             node.master.seatAttached(INSTANCE, userId, 0);
             await(() -> events.contains("message " + AttachedDecoder.TEMPLATE_ID));
             events.clear();
+        }
+
+        /** Accepts the offer of datagrams, and waits until the player's path is up. */
+        DatagramClient acceptDatagrams()
+        {
+            await(() -> offer != null);
+            datagrams = new DatagramClient(offer, client, node::nowNs, this::onMessage);
+            await(datagrams.path::isUp);
+            return datagrams;
         }
 
         byte[] nextInput()
@@ -277,8 +287,7 @@ final class LendingNode implements AutoCloseable
             final ReceivedMessage message = new ReceivedMessage(bytes);
             switch (message.templateId())
             {
-                case DatagramsOfferedDecoder.TEMPLATE_ID ->
-                    datagrams = new DatagramClient(bytes, client, node::nowNs, this::onMessage);
+                case DatagramsOfferedDecoder.TEMPLATE_ID -> offer = bytes;
                 case OutputDecoder.TEMPLATE_ID -> onOutput(message.output());
                 case RefusedDecoder.TEMPLATE_ID -> events.add("refused " + message.refused().code());
                 case ClosingDecoder.TEMPLATE_ID -> events.add("closing " + message.closing().code());

@@ -90,7 +90,7 @@ class LendingPolicyTest
     }
 
     @Test
-    void shouldLendNoMoreOnceAPlayerHasAcceptedDatagrams() throws Exception
+    void shouldLendNothingWhileTheAcceptedDatagramsOfAPlayerAreDown() throws Exception
     {
         lending = new LendingNode(Wire.TCP, directory, "session.datagrams", "true");
         final LentSeat seat = lending.seat().borrow();

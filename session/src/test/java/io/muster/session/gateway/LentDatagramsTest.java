@@ -185,6 +185,7 @@ class LentDatagramsTest
     {
         start();
         final long received = node.count("datagrams_received_total");
+        final long lost = node.count("datagrams_lost_total");
 
         for (int i = 0; i < 100; i++)
         {
@@ -192,7 +193,7 @@ class LentDatagramsTest
         }
 
         node.await(() -> node.count("datagrams_received_total") >= received + 100);
-        assertEquals(List.of(0L, 0L), List.of(node.count("sockets_lent"), node.count("datagrams_lost_total")));
+        assertEquals(List.of(0L, lost), List.of(node.count("sockets_lent"), node.count("datagrams_lost_total")));
     }
 
     @Test
@@ -204,10 +205,11 @@ class LentDatagramsTest
 
         udp.send(seat.nextInput());
         seat.await(() -> seat.inputsReceived == 1 && node.count("datagrams_received_total") >= received + 2);
+        seat.await(() -> seat.loansEnded == 1);
         askUntilLent();
         play();
 
-        assertEquals(List.of(1L, 1), List.of(node.count("lent_inputs_total"), seat.loansEnded));
+        assertEquals(1, node.count("lent_inputs_total"));
     }
 
     @Test
@@ -369,8 +371,7 @@ class LentDatagramsTest
     private void borrowNext()
     {
         seat = lending.seat();
-        seat.await(() -> seat.datagrams != null && seat.datagrams.path.isUp());
-        udp = seat.datagrams;
+        udp = seat.acceptDatagrams();
         askUntilLent();
         seat.loansEnded = 0;
     }
