@@ -132,7 +132,7 @@ public final class BorrowedSockets
             if (seat.nodeId == nodeId)
             {
                 read(seat);
-                isAwaited |= seat.socket == null ? expectsOffers : tickNs - nowNs > seat.socket.unreadNsMax();
+                isAwaited |= seat.socket != null || expectsOffers;
             }
         }
         reading = null;

@@ -97,16 +97,11 @@ class BorrowedSocketsTest
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "at-10, 35, 35, 30", "at-20, 35, 35, 40", "at-30, 35, 35, 30", "at-20, 51, 51, 20", "at-20, 23, 23, 60",
-        "at-20, 35, 50, 20", "at-10, 35, 50, 30" })
-    void shouldReadEachSocketOftenEnoughAndNoMore(
-        final String game, final int lenderMsMax, final int unreadMsMax, final int readsPerSecond)
+    @CsvSource({ "at-10, 35, 30", "at-20, 35, 40", "at-30, 35, 30", "at-20, 51, 20", "at-20, 23, 60" })
+    void shouldReadEachSocketOftenEnoughAndNoMore(final String game, final int unreadMsMax, final int readsPerSecond)
     {
-        lender.unreadMsMax = lenderMsMax;
-        lender.socketUnreadMsMax = unreadMsMax;
+        lender.unreadMsMax = unreadMsMax;
         start(game);
-        lend(BOB);
         final Socket socket = lend(ADA);
         socket.readsMs.clear();
 

@@ -21,8 +21,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 final class FakeLender implements SocketLender
 {
     long unreadMsMax = 35;
-    /** A longer time that the sockets allow, as those of datagrams do. */
-    long socketUnreadMsMax;
 
     private final Map<Long, Socket> offersByUser = new HashMap<>();
     private final LongSupplier timeMs;
@@ -99,12 +97,6 @@ final class FakeLender implements SocketLender
         public boolean continues(final int seatAttachment, final long receivedInputSeq, final long sentMark)
         {
             return seatAttachment == attachment && receivedInputSeq >= inputSeq && sentMark == mark;
-        }
-
-        @Override
-        public long unreadNsMax()
-        {
-            return TimeUnit.MILLISECONDS.toNanos(Math.max(unreadMsMax, socketUnreadMsMax));
         }
 
         @Override

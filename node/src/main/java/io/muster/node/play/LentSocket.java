@@ -24,9 +24,6 @@ public interface LentSocket
         return 0;
     }
 
-    /** Returns the longest time between two reads, which is at least that of the {@link SocketLender}. */
-    long unreadNsMax();
-
     /** Passes what the player has sent to a handler, as SeatInput and SeatAck. The handler may run the game. */
     boolean read(MessageHandler packets, long nowNs);
 

@@ -6,7 +6,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Arrays;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The datagrams of a player as a worker uses them. Only the thread that has locked the loan calls the methods; after a
@@ -18,9 +17,6 @@ import java.util.concurrent.TimeUnit;
  */
 public final class LentDatagrams implements DatagramReceiver
 {
-    /** One read for a tick of 50 ms. A slower game must see acknowledgements before the path repeats its messages. */
-    static final long UNREAD_NS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
-
     final DatagramMailbox mailbox = new DatagramMailbox();
 
     private final PlayerDatagrams player;

@@ -88,7 +88,6 @@ public final class PlayerDatagrams implements PathEnd
     public void onLent(final Loan<?> newLoan)
     {
         loan = newLoan;
-        loan.allowUnread(LentDatagrams.UNREAD_NS_MAX);
     }
 
     /** Continues after a loan. The next flush receives the datagrams that the worker has left. */

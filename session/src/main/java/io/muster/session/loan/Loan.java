@@ -38,7 +38,6 @@ public final class Loan<C> implements LentSocket
     private final C connection;
     private final long inputSeq;
     private final long mark;
-    private volatile long unreadNsMax;
     private volatile int state;
     private volatile long readNs;
 
@@ -55,20 +54,13 @@ public final class Loan<C> implements LentSocket
         this.terms = terms;
         this.inputSeq = inputSeq;
         this.mark = mark;
-        unreadNsMax = loans.unreadNsMax;
         readNs = nowNs;
-    }
-
-    /** Lets the worker read less often, since no request waits for its reads. */
-    public void allowUnread(final long durationNs)
-    {
-        unreadNsMax = Math.max(loans.unreadNsMax, durationNs);
     }
 
     /** True if the event loop must take the connection back, although it has nothing to write. */
     public boolean isOver(final long nowNs)
     {
-        return state == ENDED || nowNs - readNs > unreadNsMax + LATE_NS_MAX;
+        return state == ENDED || nowNs - readNs > loans.unreadNsMax + LATE_NS_MAX;
     }
 
     /** Ends the loan. Called once, by the event loop, which owns the connection again afterwards. */
@@ -111,12 +103,6 @@ public final class Loan<C> implements LentSocket
     public long preload()
     {
         return inputSeq + terms.userId() + lender.access.preload(connection);
-    }
-
-    @Override
-    public long unreadNsMax()
-    {
-        return unreadNsMax;
     }
 
     @Override
