@@ -98,7 +98,7 @@ class BorrowedSocketsTest
 
     @ParameterizedTest
     @CsvSource({ "at-10, 35, 30", "at-20, 35, 40", "at-30, 35, 30", "at-20, 51, 20", "at-20, 23, 60" })
-    void shouldReadEachSocketOftenEnoughAndNoMore(final String game, final int unreadMsMax, final int readsPerSecond)
+    void shouldReadEachSocketEvenlyAndOftenEnough(final String game, final int unreadMsMax, final int readsPerSecond)
     {
         lender.unreadMsMax = unreadMsMax;
         start(game);
@@ -111,9 +111,26 @@ class BorrowedSocketsTest
         }
 
         final List<Long> reads = socket.readsMs;
+        final int gapMsMax = Math.min(unreadMsMax, 1_000 / readsPerSecond + 2);
         assertEquals(3 * readsPerSecond, reads.size(), 2, reads::toString);
-        assertTrue(IntStream.range(1, reads.size()).allMatch((i) -> reads.get(i) - reads.get(i - 1) <= unreadMsMax),
+        assertTrue(IntStream.range(2, reads.size()).allMatch((i) -> reads.get(i) - reads.get(i - 1) <= gapMsMax),
             reads::toString);
+        assertTrue(reads.get(1) - reads.get(0) <= unreadMsMax, reads::toString);
+    }
+
+    @Test
+    void shouldWakeOnceForSixteenInstancesThatHaveStartedBeforeAnyLoan()
+    {
+        LongStream.rangeClosed(1, 16).forEach((instanceId) -> node.start(instanceId, "at-30", 2));
+        run(100);
+
+        int wakeUps = 0;
+        for (final long endMs = node.epochMs() + 1_000; node.epochMs() < endMs; wakeUps++)
+        {
+            node.stall((int)Math.max(1, Math.ceilDiv(node.worker.timerNs(), 1_000_000)));
+        }
+
+        assertEquals(30, wakeUps, 1);
     }
 
     @ParameterizedTest
