@@ -27,7 +27,7 @@ final class LendingPolicy implements Feature
     private final NanoClock clock;
     private final PlayerPublisher publisher;
     private final SocketLoans<?> loans;
-    private final AtomicCounter forwardedInputs;
+    private final AtomicCounter allInputs;
     private final int nodeId;
     private long windowStartNs;
     private long inputsAtStart;
@@ -36,13 +36,13 @@ final class LendingPolicy implements Feature
         final NanoClock clock,
         final PlayerPublisher publisher,
         final SocketLoans<?> loans,
-        final AtomicCounter forwardedInputs,
+        final AtomicCounter allInputs,
         final int nodeId)
     {
         this.clock = clock;
         this.publisher = publisher;
         this.loans = loans;
-        this.forwardedInputs = forwardedInputs;
+        this.allInputs = allInputs;
         this.nodeId = nodeId;
         windowStartNs = clock.nanoTime();
     }
@@ -80,7 +80,7 @@ final class LendingPolicy implements Feature
     {
         if (nowNs - windowStartNs >= RATE_WINDOW_NS)
         {
-            final long inputs = forwardedInputs.get() + loans.inputsRead();
+            final long inputs = allInputs.get();
             loans.onInputRate((inputs - inputsAtStart) * TimeUnit.SECONDS.toNanos(1) / (nowNs - windowStartNs));
             windowStartNs = nowNs;
             inputsAtStart = inputs;

@@ -108,6 +108,7 @@ final class SessionFeatures
         region = new OwnRegion(settings.region, clock, backend, commands, sessionNodes, this::close);
         final SeatBarrier barrier =
             new SeatBarrier(clock, play, counters.flushesTimedOut, settings.attachRetryNs, this::onBarrierPassed);
+        rings.loans().countIn(counters.inputs, counters.outputs, counters.states);
         final LendingPolicy lending = new LendingPolicy(clock, publisher, rings.loans(), counters.inputs, nodeId);
         seats = new SeatHandler(clock, players, publisher, play, barrier, counters, settings.attachRetryNs, lending);
         final SeatAdmission admission =

@@ -4,6 +4,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.play.SocketLender;
 import io.muster.node.status.Counters;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.function.Supplier;
 
@@ -112,10 +113,10 @@ public final class SocketLoans<C>
         return isLending;
     }
 
-    /** Returns the number of inputs that workers have read. */
-    public long inputsRead()
+    /** Lets workers add their packets to the counters of the session agent. */
+    public void countIn(final AtomicCounter inputs, final AtomicCounter outputs, final AtomicCounter states)
     {
-        return counters.inputs.get();
+        counters.countAlsoIn(new LoanCounters.NodeTotals(inputs, outputs, states));
     }
 
     /** Begins or ends the lending. Called by the agent. */

@@ -38,7 +38,8 @@ final class WorkerLender<C> implements SocketLender
     private LoanTerms reading;
     private int packetBytes;
     private int inputs;
-    private int deliveries;
+    private int outputs;
+    private int states;
 
     WorkerLender(final SocketLoans<C> loans, final SocketAccess<C> access)
     {
@@ -74,10 +75,13 @@ final class WorkerLender<C> implements SocketLender
     {
         flush();
         access.endBatch();
-        loans.counters.inputs.getAndAdd(inputs);
-        loans.counters.deliveries.getAndAdd(deliveries);
-        inputs = 0;
-        deliveries = 0;
+        if ((inputs | outputs | states) != 0)
+        {
+            loans.counters.add(inputs, outputs, states);
+            inputs = 0;
+            outputs = 0;
+            states = 0;
+        }
     }
 
     void flush()
@@ -124,7 +128,8 @@ final class WorkerLender<C> implements SocketLender
     {
         frames.encode(instanceId, delivery, frame, 0);
         final boolean isTaken = access.append(connection, frame, PlayFrames.lengthOf(delivery));
-        deliveries += isTaken ? 1 : 0;
+        outputs += isTaken && delivery.isOutput() ? 1 : 0;
+        states += isTaken && !delivery.isOutput() ? 1 : 0;
         return isTaken;
     }
 }

@@ -63,6 +63,8 @@ class LentSocketTest
     void shouldPassPlayAndHeartbeatsWithoutTheAgent(final Wire wire) throws Exception
     {
         start(wire).borrow();
+        final long inputsBefore = node.count("inputs_total") - node.count("lent_inputs_total");
+        final long outputsBefore = node.count("outputs_total") - node.count("lent_outputs_total");
 
         seat.client.send(seat.nextInput(0), PlayerFrameEncoder.heartbeat(77), seat.nextInput(1_000),
             PlayerFrameEncoder.outputAck(INSTANCE, 1));
@@ -74,6 +76,8 @@ class LentSocketTest
         assertEquals(Set.of("heartbeat 77", "packet " + SeatAckDecoder.TEMPLATE_ID), Set.copyOf(seat.events));
         assertEquals(List.of(3L, 8L, 1L, 1L), Stream.of("lent_inputs_total", "lent_outputs_total", "sockets_lent",
             "socket_loans_total").map(node::count).toList());
+        assertEquals(List.of(inputsBefore + 3, outputsBefore + 8, 0L),
+            Stream.of("inputs_total", "outputs_total", "states_total").map(node::count).toList());
         assertEquals(0, seat.loansEnded);
     }
 
