@@ -5,7 +5,7 @@ import { call, changed, hasRole, read, world } from './lib/api.mjs';
 import {
     activeOperations, events, gameCounts, isActive, isDown, isInService, lagOf, masters, nodes, processOf, targetOf
 } from './lib/cluster.mjs';
-import { ask, inform } from './lib/dialog.mjs';
+import { ask, inform, reportOf } from './lib/dialog.mjs';
 import { bytes, capitalized, plural, span } from './lib/format.mjs';
 import { html } from './lib/html.mjs';
 import { kindOf } from './lib/kinds.mjs';
@@ -15,9 +15,8 @@ import { toast } from './lib/toast.mjs';
 
 const CHECK_MS = 500;
 const FORECAST_MS = 5_000;
-const RESULT_UNKNOWN = 'The operation may have begun; see Operations.';
 
-/** Sends a request, and reports its operation until that has ended. */
+/** Sends a request without a dialog, and reports its operation until that has ended. */
 async function post(title, path, body)
 {
     let reply = {};
@@ -26,12 +25,22 @@ async function post(title, path, body)
     changed();
 }
 
+/** Begins the operation of a dialog, and reports it until it has ended. */
+async function begin(title, request, key)
+{
+    const { data, problem } = await call('POST', '/v1/operations', request, { 'Idempotency-Key': key });
+    if (data)
+    {
+        toast(() => ({ title, ...progressOf({ data }) }));
+    }
+    return problem;
+}
+
 function progressOf({ data, problem }, isCancellation)
 {
     if (problem)
     {
-        const text = `${problem.code} ${problem.detail}. ${problem.status < 500 ? '' : RESULT_UNKNOWN}`;
-        return { kind: 'bad', text };
+        return { kind: 'bad', text: reportOf(problem) };
     }
     if (!data || isCancellation)
     {
@@ -52,8 +61,8 @@ const askBefore = questionOf => ask(values =>
     const question = questionOf(values);
     return {
         ...question,
-        fields: [question.fields, html`<label class="field grow">Reason<input name="reason" maxlength="160"></label>`],
-        run: () => post(question.title, '/v1/operations', { ...question.request, reason: values.reason })
+        fields: [question.fields, html`<label class="field grow">Reason<input name="reason"></label>`],
+        send: key => begin(question.title, { ...question.request, reason: values.reason }, key)
     };
 });
 

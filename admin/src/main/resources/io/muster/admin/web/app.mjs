@@ -175,6 +175,7 @@ async function act(name, arg)
     changed();
 }
 
+/** A double click changes the cluster once. */
 function onClick(event)
 {
     const pressed = event.target.closest('[data-do]');
@@ -182,7 +183,7 @@ function onClick(event)
     {
         toast(() => ({ kind: 'bad', title: 'Not available', text: pressed.title }));
     }
-    else if (pressed)
+    else if (pressed && !(event.detail > 1 && pressed.dataset.do in changes))
     {
         act(pressed.dataset.do, pressed.dataset.arg);
     }

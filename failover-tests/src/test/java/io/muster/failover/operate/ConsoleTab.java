@@ -106,6 +106,12 @@ final class ConsoleTab implements AutoCloseable
         return expectToast(": done");
     }
 
+    ConsoleTab awaitNoDialog()
+    {
+        PlaywrightAssertions.assertThat(page.locator("dialog")).hasCount(0);
+        return this;
+    }
+
     ConsoleTab expectToast(final String text)
     {
         expect(".toast:last-child", text);

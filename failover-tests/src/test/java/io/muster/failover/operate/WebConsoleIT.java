@@ -212,8 +212,9 @@ class WebConsoleIT
         assertEquals(Set.of("local"), Set.copyOf(api.get("/v1/audit").findValuesAsText("by")));
         shouldForceTheDrainOfTheLastNode();
 
-        tab.press("changeSetting", "master.grace").enter("value", "soon").expectToast("M0\\d{3}.*soon");
-        tab.press("changeSetting", "master.grace").enter("value", "37s").expectToast(": done").expect("main", "37s");
+        tab.press("changeSetting", "master.grace").enter("value", "soon")
+            .expect("dialog [role=alert]", "M0\\d{3}.*soon").enter("value", "37s").expectToast(": done")
+            .expect("main", "37s");
         shouldStopANodeAndRestartAMaster();
         shouldDefineAnAreaAndListTheVersions();
     }
@@ -400,8 +401,8 @@ class WebConsoleIT
             tab.check("grant").confirm().expect("[aria-label=Ledger]", "coins\\+500")
                 .expect("[aria-label=Shards]", "4,096").inspect("accounts");
             tab.press("grant", id).page.fill("[name=asset]", HOSTILE);
-            tab.enter("amount", "-1").expectToast("M0593").press("grant", id).page.fill("[name=asset]", HOSTILE);
-            tab.enter("amount", "1").expectToast(": done").expect("[aria-label=Ledger]", "onerror")
+            tab.enter("amount", "-1").expect("dialog [role=alert]", "M0593")
+                .enter("amount", "1").expectToast(": done").expect("[aria-label=Ledger]", "onerror")
                 .expect(".detail", "onerror");
             assertEquals(0, tab.page.locator("img").count());
             assertFalse(tab.page.url().contains("example"));

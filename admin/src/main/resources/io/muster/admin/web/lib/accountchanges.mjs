@@ -1,6 +1,6 @@
 // The changes of accounts and of parked owners, each with its confirmation.
 
-import { call, changed, expireReads, nowMs, read, world } from './api.mjs';
+import { call, expireReads, nowMs, read, world } from './api.mjs';
 import { ask } from './dialog.mjs';
 import { html } from './html.mjs';
 import { expireNames, nameOf as knownName } from './names.mjs';
@@ -17,55 +17,39 @@ export const quoted = text => /^[\w=+.-]+$/.test(text) ? text : `'${text.replace
 const endOf = hours => hours ? Math.round(nowMs() + hours * HOUR_MS) : undefined;
 const nameOf = id => read('/v1/accounts/' + id, 5_000).data?.name || knownName(id) || 'account ' + id;
 
-async function post({ title, path, body, onDone }, key)
+async function send({ title, path, body, onDone }, key)
 {
-    let reply = {};
-    toast(() => ({ title, ...reportOf(reply, body.assets && key) }));
-    reply = await call('POST', path, body, { 'Idempotency-Key': key });
+    const { data, problem } = await call('POST', path, body, { 'Idempotency-Key': key });
     expireReads('/v1/accounts');
     expireNames();
     expireReads(path.split('/', 3).join('/'));
-    if (reply.data)
+    if (data)
     {
-        onDone?.(reply.data);
+        toast(() => ({ title, kind: 'ok', text: `${data.operation ?? data.area}: done` }));
+        onDone?.(data);
     }
-    changed();
-}
-
-function reportOf({ data, problem }, grantKey)
-{
-    if (problem)
-    {
-        const advice = problem.status < 500 ? '' : 'It may have been applied' +
-            (grantKey ? `; ./muster account grant --key ${grantKey} repeats it safely.` : '; see Audit.');
-        return { kind: 'bad', text: `${problem.code} ${problem.detail}. ${advice}` };
-    }
-    return data ? { kind: 'ok', text: `${data.operation ?? data.area}: done` } : { kind: 'busy', text: 'Sending…' };
+    return problem;
 }
 
 /** Returns an action that asks. A question also has a `path`, and optionally `body`, `hasReason` and `onDone`. */
-export const asking = questionOf => id =>
+export const asking = questionOf => id => ask(values =>
 {
-    const key = crypto.getRandomValues(new Uint32Array(2)).join('-').padEnd(8, '-');
-    ask(values =>
-    {
-        const question = questionOf(id, values);
-        const reason = values.reason?.trim() || undefined;
-        return {
-            ...question,
-            fields: [question.fields, question.hasReason !== false && field('reason', 'Reason', html`maxlength="160"`)],
-            checks: [[Boolean(world.cluster.leader), 'A master leads, and records the audit', world.cluster.leader],
-                ...question.checks ?? []],
-            command: question.command + (reason ? ' --reason ' + quoted(reason) : ''),
-            run: () => post({ ...question, body: { ...question.body, reason } }, key)
-        };
-    });
-};
+    const question = questionOf(id, values);
+    const reason = values.reason?.trim() || undefined;
+    return {
+        ...question,
+        fields: [question.fields, question.hasReason !== false && field('reason', 'Reason')],
+        checks: [[Boolean(world.cluster.leader), 'A master leads, and records the audit', world.cluster.leader],
+            ...question.checks ?? []],
+        command: question.command + (reason ? ' --reason ' + quoted(reason) : ''),
+        send: key => send({ ...question, body: { ...question.body, reason } }, key)
+    };
+});
 
 const grant = asking((id, { asset = '', amount = '' }) => ({
     title: amount.startsWith('-') ? 'Take from ' + nameOf(id) : 'Grant to ' + nameOf(id),
     notice: 'A game that is running sees the new balance with its next write of this asset.',
-    fields: [field('asset', 'Asset', html`placeholder="coins" maxlength="48"`),
+    fields: [field('asset', 'Asset', html`maxlength="48"`),
         field('amount', 'Amount', html`placeholder="500 or -500"`)],
     checks: [[Boolean(asset.trim()), 'The asset has a name'],
         [/^-?[1-9]\d{0,14}$/.test(amount), 'The amount is a whole number other than 0']],

@@ -37,6 +37,8 @@ export const isLive = () => !isBroken && silentMs() < STALE_MS;
 /** Returns the time by the clock of the server, since that of the browser may be wrong. */
 export const nowMs = () => world.cluster.timeMs + silentMs();
 
+export const newKey = () => crypto.getRandomValues(new Uint32Array(4)).join('-').padEnd(8, '-');
+
 export function send(method, path, body, headers = {})
 {
     return fetch(urlOf(path), {
@@ -45,7 +47,7 @@ export function send(method, path, body, headers = {})
         signal: AbortSignal.timeout(TIMEOUT_MS),
         headers: {
             ...sessionHeader(),
-            ...method === 'POST' && { 'Idempotency-Key': crypto.getRandomValues(new Uint32Array(4)).join('-') },
+            ...method === 'POST' && { 'Idempotency-Key': newKey() },
             ...body && { 'Content-Type': 'application/json' },
             ...headers
         }

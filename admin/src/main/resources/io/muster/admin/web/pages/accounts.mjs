@@ -23,7 +23,10 @@ const LEDGER_ROWS = 20;
 const PREVIEW_MAX = 60;
 const SHAPES = { active: 'ok', banned: 'bad', deleting: 'busy', deleted: 'off' };
 
-/** The result of the latest search. Its text is personal, so the address and the history do not have it. */
+/**
+ * The result of the latest search, shown only at the address of that search. Its text is personal, so the address and
+ * the history do not have it.
+ */
 let found = null;
 
 const ofAccount = (id, part = '') => read(`/v1/accounts/${id}${part}`, READ_MS);
@@ -34,6 +37,7 @@ export function view({ open, params })
 {
     const id = hasRole('operator') && open;
     const account = id && ofAccount(id);
+    found = found?.address === location.hash ? found : null;
     const hasData = account?.data && !account.data.state.startsWith('delet');
     return html`${head(title, 'Players that Muster remembers, and the store that keeps what they own.')}
         ${withDetail([panel('Find an account', forOperators(search)),
@@ -72,10 +76,11 @@ const accounts = (caption, items) => table(caption, [
 
 async function findAccounts({ text })
 {
-    const pending = found = {};
+    const pending = found = { address: location.hash };
     Object.assign(pending, await call('POST', '/v1/accounts/search', { text: text.trim() || text }));
     if (pending === found && pending.data?.items.length === 1)
     {
+        found = null;
         location.hash = href('accounts/' + pending.data.items[0].id);
     }
 }

@@ -118,7 +118,7 @@ function call(values)
         keeps: ['Everything, if it refuses the request.'],
         typed: 'POST',
         command: curl(endpoint, values),
-        run: () => run(endpoint, values)
+        send: () => run(endpoint, values)
     }));
 }
 

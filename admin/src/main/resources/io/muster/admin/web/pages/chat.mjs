@@ -16,6 +16,7 @@ export const role = 'operator';
 const PAGE_ROWS = 20;
 
 const pageOf = (path, params) => read(withQuery(path, { ...params, limit: PAGE_ROWS }));
+const historyOf = (channel, after) => pageOf('/v1/chat/messages', { channel, after });
 /** A report knows a named channel only by the hash of its name. */
 const channelLabel = channel => channel.startsWith('named:#') ? 'named channel' : channel;
 const authorOf = ({ accountId, userId }) =>
@@ -25,7 +26,7 @@ const muteButton = ({ accountId }) => accountId > 0 && button('Mute…', 'mute',
 export function view({ params: { channel = '', afterReport, afterMessage, afterMute } })
 {
     const open = pageOf('/v1/reports', { after: afterReport });
-    const history = channel && pageOf('/v1/chat/messages', { channel, after: afterMessage });
+    const history = channel && historyOf(channel, afterMessage);
     const muted = pageOf('/v1/mutes', { after: afterMute });
     return html`${head(title, 'What players write, and what they report.', button('Notify all…', 'announce', '', ''))}
         ${panel('Open reports', loaded(open, reports), 'oldest first', pageLinks('afterReport', open))}
@@ -75,15 +76,24 @@ const closing = (verb, outcome) => asking(id => ({
     body: { outcome }
 }));
 
-const removeMessage = asking(number => ({
-    title: 'Delete message ' + number,
+/** New messages may push a message off the page while its dialog is open, so the dialog keeps it. */
+function removeMessage(number)
+{
+    const { channel, afterMessage } = route().params;
+    const message = historyOf(channel, afterMessage).data?.items.find(it => String(it.number) === number);
+    return message && asking(() => removalOf(channel, message))();
+}
+
+const removalOf = (channel, { number, text, ...author }) => ({
+    title: `Delete message ${number} of ${channelLabel(channel)}`,
+    subject: html`${authorOf(author)}: ${playerText(text)}`,
     notice: 'This cannot be undone.',
     steps: ['The readers of the channel are told.', 'The history loses the text.'],
     keeps: ['The number of the message.', 'The copy in each report of the message.'],
-    command: `./muster chat remove ${quoted(route().params.channel ?? '')} ${number}`,
+    command: `./muster chat remove ${quoted(channel)} ${number}`,
     path: '/v1/chat/remove',
-    body: { channel: route().params.channel, number: Number(number) }
-}));
+    body: { channel, number }
+});
 
 const announce = asking((_, { message: text = '' }) => ({
     title: 'Notify all players',
