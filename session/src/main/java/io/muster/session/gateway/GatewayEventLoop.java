@@ -233,6 +233,10 @@ final class GatewayEventLoop implements OutboundListener
     void onChannelClosed(final Connection connection)
     {
         loans.takeBack(connection);
+        if (connection.datagrams != null)
+        {
+            flush(); // The last inputs may be in datagrams that a worker has left.
+        }
         connections.onChannelClosed(connection);
         writer.notifyClosed(connection);
         connections.free(connection);

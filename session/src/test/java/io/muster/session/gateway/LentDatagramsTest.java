@@ -239,6 +239,23 @@ class LentDatagramsTest
         assertEquals(List.of(seat.outputsSent, 0L), List.of(seat.outputsReceived, node.count("sockets_lent")));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void shouldPassAWaitingInputWhenThePlayerClosesItsConnection(final boolean isReset) throws Exception
+    {
+        start();
+        udp.send(seat.nextInput());
+        awaitDatagramsRead();
+
+        seat.isReading = false;
+        final Runnable close = isReset ? seat.client::reset : seat.client::endOutput;
+        close.run();
+
+        node.await(() -> node.count("udp_players") == 0);
+        seat.await(() -> seat.inputsReceived == 1);
+        assertEquals(0, node.count("datagrams_shed_total"));
+    }
+
     @Test
     void shouldAllocateNothingOnTheWorker() throws Exception
     {
