@@ -52,6 +52,7 @@ class ConsoleDialogIT
                 shouldCloseWhenTheAddressChanges(ada);
                 shouldGrantOnceAfterALostReply(id);
                 shouldKeepTheTextAfterARefusal(id);
+                shouldRepeatAGrantThatIsTypedAgain(id);
                 shouldBeginOneOperation();
                 shouldShowNoSearchResultBesideAnotherAccount(login("Bob"));
             }
@@ -110,6 +111,23 @@ class ConsoleDialogIT
         assertEquals("\u0436".repeat(80), tab.page.inputValue("[name=reason]"));
         tab.enter("amount", "-30").expectToast(": done").awaitNoDialog();
         assertEquals(List.of("-30", "100"), changesOf(id));
+    }
+
+    private void shouldRepeatAGrantThatIsTypedAgain(final String id)
+    {
+        loseNextReply("**/grant");
+        grantSeven(id).expect(ALERT, "may have been applied").click("dialog footer [data-close]").awaitNoDialog();
+        grantSeven(id).expectToast("done, as a repeat").awaitNoDialog();
+        assertEquals(List.of("7", "-30", "100"), changesOf(id));
+
+        grantSeven(id).expectToast(": done").awaitNoDialog();
+        assertEquals(List.of("7", "7", "-30", "100"), changesOf(id));
+    }
+
+    private ConsoleTab grantSeven(final String id)
+    {
+        tab.press("grant", id).page.fill("[name=asset]", "gold");
+        return tab.enter("amount", "7");
     }
 
     private void shouldBeginOneOperation()

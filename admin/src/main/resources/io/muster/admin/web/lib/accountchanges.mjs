@@ -1,12 +1,13 @@
 // The changes of accounts and of parked owners, each with its confirmation.
 
 import { call, expireReads, nowMs, read, world } from './api.mjs';
-import { ask } from './dialog.mjs';
+import { ask, isUnknown } from './dialog.mjs';
 import { html } from './html.mjs';
 import { expireNames, nameOf as knownName } from './names.mjs';
 import { select } from './parts.mjs';
 import { toast } from './toast.mjs';
 
+const KEY_REUSED = 'M0324';
 const HOUR_MS = 3_600_000;
 const PERIODS = [[24, 'a day'], [1, 'an hour'], [168, 'a week'], [720, '30 days'], ['', 'ever']];
 const WIDE_FIELDS = ['reason', 'message'];
@@ -17,15 +18,29 @@ export const quoted = text => /^[\w=+.-]+$/.test(text) ? text : `'${text.replace
 const endOf = hours => hours ? Math.round(nowMs() + hours * HOUR_MS) : undefined;
 const nameOf = id => read('/v1/accounts/' + id, 5_000).data?.name || knownName(id) || 'account ' + id;
 
-async function send({ title, path, body, onDone }, key)
+/** The keys of the grants without a reply. An operator who types such a grant into a new dialog repeats it. */
+const unansweredGrants = new Map();
+
+async function send({ title, path, body, onDone }, keyOfDialog)
 {
+    const grant = body.assets && path + JSON.stringify(body.assets);
+    const key = unansweredGrants.get(grant) ?? keyOfDialog;
     const { data, problem } = await call('POST', path, body, { 'Idempotency-Key': key });
+    if (data || problem.code === KEY_REUSED)
+    {
+        unansweredGrants.delete(grant);
+    }
+    else if (grant && isUnknown(problem))
+    {
+        unansweredGrants.set(grant, key);
+    }
     expireReads('/v1/accounts');
     expireNames();
     expireReads(path.split('/', 3).join('/'));
     if (data)
     {
-        toast(() => ({ title, kind: 'ok', text: `${data.operation ?? data.area}: done` }));
+        const repeat = key === keyOfDialog ? '' : ', as a repeat of the grant that had no reply';
+        toast(() => ({ title, kind: 'ok', text: `${data.operation ?? data.area}: done${repeat}` }));
         onDone?.(data);
     }
     return problem;

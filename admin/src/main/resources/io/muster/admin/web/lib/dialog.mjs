@@ -52,7 +52,7 @@ export const inform = (title, body) =>
     openDialog('ask', () => html`${heading(title)}<div class="ask-body">${body}</div>`);
 
 /** True if a request with this problem may have been applied. */
-const isUnknown = problem => !(problem.status < 500);
+export const isUnknown = problem => !(problem.status < 500);
 
 export const reportOf = problem =>
     `${problem.code} ${problem.detail}.${isUnknown(problem) ? ' It may have been applied; see Audit.' : ''}`;
